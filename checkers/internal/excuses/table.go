@@ -87,7 +87,7 @@ var Table = []Row{
 	},
 	{
 		Name: "not-yet", About: Stall | OwedItem, find: notYet, When: "still open when the run stopped waiting",
-		Remedy: "to wait longer, write `session_timeout: 30s` in the scenario file, or `Settle: 5 * time.Minute` in zootest.World",
+		Remedy: "to wait longer, raise the setting settle",
 	},
 	{
 		Name: "event-lost", About: stuck, find: eventLostIn(true), When: "because go-zookeeper/zk lost a watch event",

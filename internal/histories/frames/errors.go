@@ -29,7 +29,7 @@ var (
 		`(StackOverflow|NoSuchMethod|Attribute|Type|Name|UnboundLocal|Key|Index|ZeroDivision|Recursion)Error)$`)
 	mistakeText = regexp.MustCompile(`\bruntime error: |^RuntimeError: .* during iteration|assignment to entry in nil map|` +
 		`close of (closed|nil) channel|send on closed channel|interface conversion: |sync: negative WaitGroup counter`)
-	interruptType = regexp.MustCompile(`^(KeyboardInterrupt|SystemExit|Stopped|SignalException|Cancell(edError|ationException))$|Interrupt`)
+	interruptType = regexp.MustCompile(`^(KeyboardInterrupt|SystemExit|Stopped|SignalException|Cancell(edError|ationException))$|Interrupt(ed)?(IO)?(Exception|Error)?$`)
 )
 
 // ParseError reads the line that names an exception. Any other line is a plain message.

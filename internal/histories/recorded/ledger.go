@@ -47,8 +47,6 @@ type Balance struct {
 	Excused  int `json:"excused"`
 	// Excuses divides Excused by the rows of the table.
 	Excuses []Excused `json:"excuses,omitempty"`
-	// Broken names the checkers that have an entry which is not harmless. A pass must not say that their rules hold.
-	Broken []string `json:"broken,omitempty"`
 }
 
 // Circumstance is what the simulator had done to a process when that failed.

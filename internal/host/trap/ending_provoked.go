@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
 )
 
 // The supervisor expects some exits, such as those after SIGTERM. Whether the program has failed in them is for the judge to say.
@@ -40,12 +41,39 @@ func (g *Guest) noteExitOnRequest(how Exit, f history.ProcessFailure) {
 	case isNormal && g.hidesFailure(f, last):
 		g.provoke(crash, f)
 	case isNormal, g.hung:
-	case g.isServer() || g.config.Rules.UnjudgedEndings:
+	case g.isServer() || g.config.Rules.UnjudgedEndings || how.Signal == 0 && g.wasCaught(last):
 		g.provoke(crash, last)
 	default:
 		last.After = recorded.ToldToStop
 		g.fail(last)
 		g.placeCrash(last)
+	}
+	for _, t := range g.reader.Tracebacks() {
+		isRecorded := !isNormal && t.Failure.Message == last.Message
+		if !isRecorded && !g.hung && g.mayBeFailure(t) {
+			t.Failure.Exit = f.Exit
+			g.provoke(crash, t.Failure)
+		}
+	}
+}
+
+// wasCaught reports whether Python has only logged its last exception. An assertion counts even then, as test runners catch theirs.
+func (g *Guest) wasCaught(last history.ProcessFailure) bool {
+	return slices.ContainsFunc(g.reader.Tracebacks(), func(t lines.Traceback) bool {
+		isLast := t.Number == g.reader.Exceptions() && last.Exception != ""
+		return isLast && !t.ReachedTop && !frames.ParseError(last.Message).IsAssertion()
+	})
+}
+
+// mayBeFailure reports whether a traceback needs a ruling even if the exit is not due to it.
+func (g *Guest) mayBeFailure(t lines.Traceback) bool {
+	switch e := frames.ParseError(t.Failure.Message); {
+	case g.endedThread(t.Failure):
+		return false
+	case e.IsAssertion():
+		return t.ReachedTop || t.Number > g.survived
+	default:
+		return t.OfExitHandler && !e.IsOfConnection() || t.ReachedTop && e.IsMistake()
 	}
 }
 
@@ -55,9 +83,8 @@ const uncaughtInMain = `Exception in thread "main" `
 // hidesFailure reports whether a program that has ended normally has printed an error that its exit code cannot show: that of an
 // exit handler, or of a main thread that other threads have outlived. Last is the part of f that follows the request to stop.
 func (g *Guest) hidesFailure(f, last history.ProcessFailure) bool {
-	e, stack := frames.ParseError(f.Message), g.reader.Raised().Stack
-	reachedTop := len(stack) > 0 && strings.HasSuffix(stack[len(stack)-1].Function, "<module>")
-	isFailure := e.IsAssertion() || e.IsMistake() && (last.Exception != "" || reachedTop) || strings.HasPrefix(f.Message, uncaughtInMain)
+	e := frames.ParseError(f.Message)
+	isFailure := e.IsAssertion() || e.IsMistake() && last.Exception != "" || strings.HasPrefix(f.Message, uncaughtInMain)
 	return f.Exception != "" && isFailure && !g.endedThread(f)
 }
 

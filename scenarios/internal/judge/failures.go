@@ -130,7 +130,8 @@ func (x *failure) wasInterrupted() bool {
 func (x *failure) isViolent() bool { return abortSignal.MatchString(x.exit) }
 
 func (x *failure) isAssertion() bool {
-	return x.chain[0].IsAssertion() || nativeAssertion.MatchString(x.chain[0].Text)
+	isNative := x.isViolent() || x.exit == "exit code 101" || x.exit == "" // of C, of Rust, or of a thread
+	return x.chain[0].IsAssertion() || isNative && nativeAssertion.MatchString(x.chain[0].Text)
 }
 
 // withCauses returns an error with the causes that the output gives it.

@@ -31,7 +31,7 @@ func (j *judge) dataLoss(e *entry) decision {
 	switch {
 	case loss.On == nil:
 		return decision{}
-	case slices.Contains(ofTokens, e.Rule), e.since <= j.recoveryFrom(loss, e.at):
+	case slices.Contains(ofTokens, e.Rule), e.since <= j.recoveryFrom(loss, e):
 		return harmless
 	case slices.Contains(ofDeclarations, e.Rule):
 		return decision{}
@@ -39,20 +39,30 @@ func (j *judge) dataLoss(e *entry) decision {
 	return doubt(e, "the injected loss of ZooKeeper's data")
 }
 
-// recoveryFrom returns when each client that was back by an instant had seen the new tree, and the holds of that time had ended.
-// A holder whose node was lost may delete that of its successor, so holds that overlap those count too.
-func (j *judge) recoveryFrom(loss history.FaultSpan, by clock.Instant) clock.Instant {
+// recoveryFrom returns when each client that was back by the time of an entry had seen the new tree, and the holds of that time
+// had ended. A holder whose node was lost may delete that of its successor, so holds that overlap those count too.
+func (j *judge) recoveryFrom(loss history.FaultSpan, e *entry) clock.Instant {
 	recovered, back := loss.On.At, map[int]bool{0: true}
 	for i := range j.Ops {
 		op := &j.Ops[i]
-		if held.IsHandshake(op) && op.Status == history.OK && op.CallAt >= loss.On.At && op.ReturnAt <= by && !back[op.Client] {
+		if held.IsHandshake(op) && op.Status == history.OK && op.CallAt >= loss.On.At && op.ReturnAt <= e.at && !back[op.Client] {
 			recovered, back[op.Client] = max(recovered, op.ReturnAt.Add(held.Reaction)), true
 		}
 	}
-	for _, h := range slices.SortedStableFunc(slices.Values(j.Holds()), func(a, b *held.Hold) int { return cmp.Compare(a.At, b.At) }) {
+	for _, h := range slices.SortedStableFunc(slices.Values(j.holdsAbout(e)), func(a, b *held.Hold) int { return cmp.Compare(a.At, b.At) }) {
 		if h.At <= recovered && h.Until != held.Endless {
 			recovered = max(recovered, j.TimeOf(h.Until))
 		}
 	}
 	return recovered
+}
+
+// holdsAbout returns the holds of the lock or election that an entry cites. If it cites none, any hold may matter.
+func (j *judge) holdsAbout(e *entry) []*held.Hold {
+	all := j.Holds()
+	i := slices.IndexFunc(all, func(h *held.Hold) bool { return slices.Contains(e.Evidence, h.Evidence) })
+	if i < 0 {
+		return all
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(h *held.Hold) bool { return h.Name != all[i].Name })
 }

@@ -21,8 +21,10 @@ var causes = map[recorded.Circumstance]string{
 	recorded.Restarting:  "the order in which the servers started",
 }
 
-// namesStop matches the last words of a program that takes a request to stop for an error.
-var namesStop = regexp.MustCompile(`(?i)\b(sigterm|terminated|terminating|signal|interrupt(ed)?|context canceled|server closed|shut(ting)? ?down|stopping)\b`)
+// namesStop matches the last words of a program that takes a request to stop for an error. The last clause must say no more than that.
+var namesStop = regexp.MustCompile(`(?i)(^|[:=\]] ?"?|\d )((got|caught|received|stopped|exiting|on|by|signal),? )*` +
+	`(sigterm|terminated|terminating|signal \d+|interrupt(ed)?|context canceled|server closed|shut(ting)? ?down|stopping)` +
+	`(,? (signal|received|exiting|stopping|shutting down))*\W*$`)
 
 // isOnlyCode matches the error of an exit that has no message.
 var isOnlyCode = regexp.MustCompile(`^(SystemExit(: -?\d+)?)?$`)

@@ -99,7 +99,7 @@ func (e *entry) subject() string {
 	if e.Rule != testFailed {
 		return e.Signature
 	}
-	return fmt.Sprintf("%s%s%.80s", e.Signature, outcome.Finer, runchecks.Shape(e.quote()))
+	return fmt.Sprintf("%s%s%.300s", e.Signature, outcome.Finer, runchecks.Shape(e.quote()))
 }
 
 // quote returns the message. That of a Go test's first assertion has all that the test has logged, so its own line replaces it.

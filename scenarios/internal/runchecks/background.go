@@ -50,7 +50,7 @@ func backgroundMessage(log *history.Log, c recorded.BackgroundCrash) string {
 // BackgroundCrashOf returns the crash that a finding of Background reports.
 func BackgroundCrashOf(log *history.Log, f outcome.Finding) (recorded.BackgroundCrash, bool) {
 	for _, c := range log.End.BackgroundCrashes {
-		if f.Rule == BackgroundCrash && f.Message == backgroundMessage(log, c) {
+		if f.Rule == BackgroundCrash && slices.Equal(f.Evidence, backgroundEvidence(log, c)) && strings.Contains(f.Signature, Roles(nil).backgroundShape(c)) {
 			return c, true
 		}
 	}

@@ -20,6 +20,9 @@ type trace struct {
 	stack  []history.Site // of the latest exception of Java or Python, innermost first
 	format frames.Format
 	closed bool // the frames that follow are of another exception, such as its cause
+
+	tracebacks []Traceback
+	next       Traceback // the one that is being read
 }
 
 var (
@@ -39,12 +42,16 @@ func (t *trace) read(line string) {
 	line = line[:min(len(line), maxMessage)]
 	frame, _ := frames.Parse(line)
 	t.closed = t.closed || frame.Format == 0 && len(t.stack) > 0
+	t.next.OfExitHandler = t.next.OfExitHandler || introducesExitHandler(line)
 	switch f := &t.failure; {
 	case strings.TrimSpace(line) == "" || isNative:
 	case strings.HasPrefix(line, "Traceback (most recent call last)"):
 		t.python, t.frame, t.stack, t.closed = true, "", nil, true
 	case t.python && line[0] == ' ':
 		if frame.Format == frames.PythonTraceback {
+			if len(t.stack) == 0 {
+				t.next.ReachedTop = isTopFrame(frame.Function)
+			}
 			t.frame, t.format = frame.Name(), frame.Format
 			t.stack = slices.Insert(t.stack[:min(len(t.stack), maxDepth)], 0, frame.Site)
 		}
@@ -52,6 +59,7 @@ func (t *trace) read(line string) {
 		exception, _, _ := strings.Cut(line, ":")
 		t.python, *f = false, history.ProcessFailure{Exception: exception, Place: t.frame, Message: line}
 		t.exceptions++
+		t.endTraceback()
 	case firstLine.MatchString(line):
 		*f = history.ProcessFailure{Exception: strings.Join(firstLine.FindStringSubmatch(line)[1:], ""), Message: line}
 		t.stack, t.closed = nil, false
