@@ -165,3 +165,26 @@ def test_a_teardown_after_sigterm_fails_no_invariant(project):
     out = project.hunt().stdout
     assert "1 failed, 2 passed" in out and "FAILED test_a.py::test_in_the_body" in out
     assert out.count("follow from the teardown") == 1
+
+
+def test_an_assertion_that_a_library_only_logs_is_quoted(project):
+    source = """
+        import logging
+        from concurrent.futures import Future
+
+        def check(_):
+            assert False, "a job is left"
+
+        def test_it():
+            if os.environ["CATCHER"] == "library":
+                future = Future()
+                future.add_done_callback(check)
+                future.set_result(1)
+            else:
+                try:
+                    check(None)
+                except AssertionError:
+                    logging.exception("expected")
+    """
+    assert "the library only logged it: a job is left" in project.client(source, CATCHER="library")[1]
+    assert "logged it" not in project.client(source, CATCHER="test")[1]

@@ -21,7 +21,7 @@ from ._hunt import SetupError
 from ._output import emit
 from ._scope import checks_of
 from ._stopping import TEARDOWN_SECONDS, Stopped, Stopping
-from ._threads import FAILURES, watch_threads
+from ._threads import FAILURES, watch_callbacks, watch_threads
 from ._words import describe, join
 from .properties import _defined, _serve
 
@@ -57,9 +57,10 @@ class Inner:
         self.stopping: Stopping | None = None  # None for a test that must finish
         self.failures: list[BaseException] = []
         self.undeclared: list[str] = []
-        self.ran = False
+        self.ran = self.callback_failed = False
         self.attempts = self.known_properties = 0
         watch_threads(self.fail_now)  # pytest restores this hook for the threads that outlive it
+        watch_callbacks(self.warn_of_callback)
 
     @property
     def stopped(self) -> bool:
@@ -262,6 +263,11 @@ class Inner:
         if self.name and not (self.stopping is not None and self.stopping.interrupted):
             self.fail(error)
             self.declare()
+
+    def warn_of_callback(self, error: BaseException) -> None:
+        if not self.callback_failed:
+            self.callback_failed = True
+            warn("an assertion failed in a callback, and the library only logged it: " + str(error).partition("\n")[0])
 
     def conclude(self, status: int) -> None:
         if status == 0 or len(self.failures) > len(self.undeclared):
