@@ -68,6 +68,12 @@ func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when
 			p.Warnings = append(p.Warnings, inSavedPlan(w))
 		}
 	}
+	if p.State != campaign.Fails && t.Expect == "" {
+		for _, w := range c.Asides {
+			w.Message = "in a neighbor of a saved plan, " + w.Message
+			p.Warnings = append(p.Warnings, reports.Warning{Warning: w})
+		}
+	}
 	return p
 }
 

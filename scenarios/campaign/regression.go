@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
@@ -23,6 +24,7 @@ type regression struct {
 	record *Record           // nil if the plan does not say what it showed
 	stored *neighbors.Stored // may be nil
 	edited bool              // since it was saved
+	strict bool
 
 	request           worker.Request // says what to keep of a run that is shown
 	runExact, runMany runFunc        // runMany may reuse a process
@@ -34,6 +36,7 @@ type checked struct {
 	Classified
 	Exact    *outcome.Outcome    // the run of the saved plan itself
 	Evidence *neighbors.Evidence // nil if no neighbor has run
+	Asides   []history.Warning   // what may be other bugs in those runs
 }
 
 // Check runs the plan, and if that passes its neighbors. Unless the request is Fresh, the plan may start from a snapshot.
@@ -47,6 +50,7 @@ func newRegression(p *scenarios.Plan, record *Record, stored *neighbors.Stored, 
 		asSaved.Scenario = stored.Original.Scenario
 	}
 	g := &regression{Options: o, plan: p, record: record, edited: record != nil && record.Edited(p) && record.Edited(&asSaved)}
+	g.strict = o.Scenario != nil && private.Of(o.Scenario).Strict
 	if !g.edited { // otherwise the rate and the original are those of another plan
 		g.stored = stored
 	}

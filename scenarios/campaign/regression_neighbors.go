@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
@@ -32,16 +33,21 @@ func (g *regression) search(ctx context.Context, c *checked, lost []string) (set
 	if !g.wantsNeighbors(c.Exact, lost) {
 		return nil, nil
 	}
+	seen := &asides{byKey: map[string]history.Warning{}}
 	run := func(p *scenarios.Plan) (neighbors.Trial, error) {
 		trial, out, err := g.try(ctx, p, true)
-		if err != nil || trial.Result != neighbors.Failed {
+		if out == nil {
 			return trial, err
+		}
+		if g.underStrict(trial.Result) != neighbors.Failed {
+			seen.add(out, g.Accepted)
+			return trial, nil
 		}
 		out, err = g.confirm(p, out)
 		if err != nil {
 			return trial, err
 		}
-		trial.Result = g.resultOf(out)
+		trial.Result = g.underStrict(g.resultOf(out))
 		if trial.Result == neighbors.Failed {
 			c.Plan, c.Outcome = p, out
 		}
@@ -49,10 +55,19 @@ func (g *regression) search(ctx context.Context, c *checked, lost []string) (set
 	}
 	set = g.neighbors(unfiredIn(c.Exact))
 	c.Evidence, err = set.Search(neighbors.Runner{Run: run, Progress: g.Progress, Weak: g.announceWeakness}, g.Effort)
+	c.Asides = seen.mayBeBugs(c.Exact)
 	if err == nil && c.Evidence.Recurs() {
 		c.Note = "the plan itself passes, but " + c.Evidence.String() + "; the one that fails is shown instead"
 	}
 	return set, err
+}
+
+// underStrict lets any finding of a neighbor fail a strict test.
+func (g *regression) underStrict(r neighbors.Result) neighbors.Result {
+	if r == neighbors.OtherFinding && g.strict {
+		return neighbors.Failed
+	}
+	return r
 }
 
 func (g *regression) announceWeakness(reason string) {
@@ -99,7 +114,7 @@ func needsWatchdog(f outcome.Finding) bool { return costly(f) || f.Rule == progr
 // confirm repeats a failing neighbor in a new process, and returns the run that counts. In tier A a true failure need not repeat.
 func (g *regression) confirm(p *scenarios.Plan, seen *outcome.Outcome) (*outcome.Outcome, error) {
 	fresh, err := g.show(g.runFresh, p)
-	if err == nil && !fresh.Exact && g.resultOf(fresh) != neighbors.Failed {
+	if err == nil && !fresh.Exact && g.underStrict(g.resultOf(fresh)) != neighbors.Failed {
 		return seen, nil
 	}
 	return fresh, err

@@ -52,25 +52,26 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 		state       State
 		says        string
 	}{
-		"unchanged":         {fail, pass, nil, Fails, "lost"},
-		"edited program":    {pass, fail, nil, Fails, "the plan itself passes, but its neighbors failed 1 of 1 now"},
-		"fixed":             {pass, pass, nil, Fixed, "0 of 20 now"},
-		"another cause":     {pass, other, nil, Drifted, "20 had other findings"},
-		"other wording":     {pass, run(outcome.Fail, 1, reworded), nil, Fails, "1 of 1 now"},
-		"nothing to check":  {vacuous, pass, nil, Fixed, "still guards the fix"},
-		"no write is acked": {unacked, pass, nil, Fixed, "still guards the fix"},
-		"none ever is":      {unacked, unacked, nil, Drifted, "20 of these 20 runs tested nothing"},
-		"trigger is gone":   {unfired, pass, nil, Fixed, "still guards the fix"},
-		"nothing is tested": {unfired, unfired, nil, Drifted, "20 of these 20 runs tested nothing"},
-		"undecided":         {run(outcome.Unknown, 1), pass, nil, Drifted, "undecided"},
-		"no original":       {unfired, pass, func(g *regression) { g.stored = nil }, Drifted, "no longer fires"},
-		"no load is known":  {unconnected, unconnected, func(g *regression) { g.stored = nil }, Fixed, "its faults still fire"},
-		"the load is idle":  {unconnected, unconnected, nil, Drifted, "tested nothing"},
-		"weak evidence":     {pass, pass, func(g *regression) { g.Hunt = "go test" }, Fixed, "is unknown; a hunt shows more: go test"},
-		"exact plan only":   {pass, fail, func(g *regression) { g.When = neighbors.Never }, Fixed, "no neighbor was run"},
-		"accepted":          {pass, fail, func(g *regression) { g.Accepted = []string{"lost"} }, Expected, "lost"},
-		"only if reused":    {pass, fail, func(g *regression) { g.runFresh = always(pass) }, Fixed, "0 of 20 now"},
-		"once in tier A":    {pass, fail, func(g *regression) { g.runFresh = always(tierA) }, Fails, "1 of 1 now"},
+		"unchanged":           {fail, pass, nil, Fails, "lost"},
+		"edited program":      {pass, fail, nil, Fails, "the plan itself passes, but its neighbors failed 1 of 1 now"},
+		"fixed":               {pass, pass, nil, Fixed, "0 of 20 now"},
+		"another cause":       {pass, other, nil, Drifted, "20 had other findings"},
+		"the same, if strict": {pass, other, func(g *regression) { g.strict = true }, Fails, "crash"},
+		"other wording":       {pass, run(outcome.Fail, 1, reworded), nil, Fails, "1 of 1 now"},
+		"nothing to check":    {vacuous, pass, nil, Fixed, "still guards the fix"},
+		"no write is acked":   {unacked, pass, nil, Fixed, "still guards the fix"},
+		"none ever is":        {unacked, unacked, nil, Drifted, "20 of these 20 runs tested nothing"},
+		"trigger is gone":     {unfired, pass, nil, Fixed, "still guards the fix"},
+		"nothing is tested":   {unfired, unfired, nil, Drifted, "20 of these 20 runs tested nothing"},
+		"undecided":           {run(outcome.Unknown, 1), pass, nil, Drifted, "undecided"},
+		"no original":         {unfired, pass, func(g *regression) { g.stored = nil }, Drifted, "no longer fires"},
+		"no load is known":    {unconnected, unconnected, func(g *regression) { g.stored = nil }, Fixed, "its faults still fire"},
+		"the load is idle":    {unconnected, unconnected, nil, Drifted, "tested nothing"},
+		"weak evidence":       {pass, pass, func(g *regression) { g.Hunt = "go test" }, Fixed, "is unknown; a hunt shows more: go test"},
+		"exact plan only":     {pass, fail, func(g *regression) { g.When = neighbors.Never }, Fixed, "no neighbor was run"},
+		"accepted":            {pass, fail, func(g *regression) { g.Accepted = []string{"lost"} }, Expected, "lost"},
+		"only if reused":      {pass, fail, func(g *regression) { g.runFresh = always(pass) }, Fixed, "0 of 20 now"},
+		"once in tier A":      {pass, fail, func(g *regression) { g.runFresh = always(tierA) }, Fails, "1 of 1 now"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := keptRepro(1)
@@ -83,6 +84,7 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 			require.NoError(t, err)
 			require.Equal(t, c.state, x.State, x.Says)
 			require.Contains(t, x.Says, c.says)
+			require.Equal(t, name == "another cause", len(x.Asides) > 0)
 		})
 	}
 }

@@ -1,0 +1,49 @@
+package campaign
+
+import (
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+)
+
+// asides collects what the neighbors of a saved plan show other than its failure. They run at the same time.
+type asides struct {
+	mu    sync.Mutex
+	byKey map[string]history.Warning
+}
+
+func (a *asides) add(o *outcome.Outcome, accepted []string) {
+	all := slices.Clone(o.Warnings)
+	for _, f := range NotAccepted(o, accepted) {
+		all = append(all, history.Warning{
+			Kind: warnings.FailureInDoubt, Rule: f.Rule, Subject: f.Signature, Message: "there is another failure: " + f.Message,
+			Remedy: "ZOOBREAK_STRICT=1 makes this a finding, with a plan",
+		})
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for _, w := range all {
+		key := string(w.Kind) + " " + w.Subject
+		if old, known := a.byKey[key]; !known || w.Message < old.Message { // the order of the runs must not matter
+			a.byKey[key] = w
+		}
+	}
+}
+
+// mayBeBugs leaves out what the plan's own run says too.
+func (a *asides) mayBeBugs(own *outcome.Outcome) (all []history.Warning) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for _, key := range slices.Sorted(maps.Keys(a.byKey)) {
+		w := a.byKey[key]
+		isSame := func(x history.Warning) bool { return x.Kind == w.Kind && x.Subject == w.Subject }
+		if warnings.GroupOf(w.Kind) == warnings.MayBeBug && !slices.ContainsFunc(own.Warnings, isSame) {
+			all = append(all, w)
+		}
+	}
+	return all
+}
