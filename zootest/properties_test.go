@@ -147,7 +147,7 @@ func requireHunt(t *testing.T, name string, passes bool, says string) {
 	require.Regexp(t, "(?s)"+says, output)
 }
 
-const statsJudged = `eventually "stats": judged 1 time.*Checked: "stats".*Accepted: always: kept, violated in 1 run`
+const statsJudged = `eventually "stats": judged 1 time.*Checked:( "stats"|.*its conditions come to hold).*Accepted: always: kept, violated in 1 run`
 
 func TestPropertiesInAHunt(t *testing.T) {
 	for _, c := range []struct {

@@ -90,7 +90,7 @@ func TestAFailureThatNoNewProcessShowsIsNotSaved(t *testing.T) {
 	require.Empty(t, files(t, filepath.Join(dir, kept, "*")))
 
 	_, output = victim(t, t.TempDir(), "^Unrepeatable$", "-zoobreak.seeds=1..1")
-	require.Contains(t, output, "a run that only observed the programs had a finding")
+	require.Contains(t, output, "a run that only observed the programs broke test-failed")
 }
 
 // The plan in the directory of a finding says nothing about itself; the file beside it does.

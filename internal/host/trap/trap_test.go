@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
@@ -151,7 +152,9 @@ func TestHowAProgramEnds(t *testing.T) {
 	}{
 		{[]string{"true"}, nil},
 		{[]string{"sleep", "1000"}, nil}, // it dies of SIGTERM
-		{[]string{"sh", "-c", "trap 'exit 3' TERM; sleep 1000"}, nil},
+		{[]string{"sh", "-c", "trap 'exit 3' TERM; sleep 1000"}, []history.ProcessFailure{ // for the judge to excuse
+			{Kind: history.Crashed, Exit: "exit code 3", Message: "Terminated", After: recorded.ToldToStop},
+		}},
 		{[]string{"sh", "-c", "echo no config >&2; exit 3"}, []history.ProcessFailure{{Kind: history.Crashed, Exit: "exit code 3", Message: "no config", Error: "no config"}}},
 		{[]string{"sh", "-c", "kill -SEGV $$"}, []history.ProcessFailure{{Kind: history.Crashed, Exit: "signal 11 (segmentation fault)"}}},
 		{self("panic"), []history.ProcessFailure{{Kind: history.Crashed, Exit: "exit code 2", Exception: "panic", Place: "trap_test.explode", Message: "panic: on purpose", Error: "panic: on purpose"}}},
