@@ -60,7 +60,7 @@ func TestAFailedAssertionIsNeverDropped(t *testing.T) {
 		"sdk.sh": `echo '{"antithesis_assert": {"assert_type": "always", "message": "rows", "hit": true, "condition": '$1'}}' >> $ANTITHESIS_SDK_LOCAL_OUTPUT`,
 	}
 	assertRuns(t, files, []fileCase{
-		{serverThat("sh sdk.sh 3"), 0, `Checked: "rows"`},
+		{serverThat("sh sdk.sh 3"), 0, `always "rows" held in 1 report`},
 		{serverThat("sh sdk.sh 0"), 1, "assert-always"},
 		{serverThat("sh sdk.sh maybe"), 2, "an assertion that cannot be read"},
 		{serverThat("sh sdk.sh maybe; sh sdk.sh 0"), 1, "assert-always"},
@@ -72,7 +72,7 @@ func TestTheFinalCheck(t *testing.T) {
 	const probed = idleServer + "probe: 'true'\n"
 	const writesAtExit = "- {name: c, volumes: [/shared], command: 'trap \"sleep 3; touch /shared/end; exit\" TERM; sleep 999 & wait'}\nprobe: 'true'\n"
 	assertRuns(t, nil, []fileCase{
-		{probed + "check: 'true'", 0, "the final check, "},
+		{probed + "check: 'true'", 0, "the final check succeeds"},
 		{idleServer + writesAtExit + "check: test -e /shared/end", 0, ""},
 		{probed + "check: echo sum; printf 99; exit 3", 1, "the check ends with exit code 3: sum / 99"},
 		{idleServer + "check: test 1 = 2; true", 1, "final-check"},

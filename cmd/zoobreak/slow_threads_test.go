@@ -32,7 +32,7 @@ func (l *libraryTest) findsRace(delays int) string {
 	fixed := libraryTest{l.T, l.dir, append(l.program, "careful")}
 	fixed.huntRace(0, "--seeds=1..5", "--with=threads")
 	report := l.huntRace(1, "--seeds=1..20", "--with=threads")
-	require.Contains(l, report, fmt.Sprintf("(slowthread) <- fault %d of %[1]d", delays))
+	require.Regexp(l, fmt.Sprintf(`(?s)(\(slowthread\).*){%d}, %[1]d faults?: `, delays), report)
 	require.Contains(l, report, "deterministic, replayed 1 of 1")
 	return report
 }

@@ -35,7 +35,8 @@ func TestSnapshotsChangeNoResult(t *testing.T) {
 		out := zoobreak("hunt", "-v", "--clients", "1", "--keep-going", "--seeds", "25..40", "--shrink", "5", "--workers", workers, "--", "sh", "w.sh").out
 		assert.Regexp(t, `(?s)snapshots: [1-9]\d* runs skipped the start-up\n.* started afresh: the worker had no snapshot`, out)
 		assert.Contains(t, out, "deterministic, replayed 1 of 1")
-		assert.Regexp(t, `unlucky +bug +[1-7] `, out, "each root has 8 runs, which do not all fail")
+		// All seeds of a root fail if its observing run does.
+		assert.Regexp(t, `unlucky +bug +([1-79]|1[0-5]) `, out, "each root has 8 runs, and those of some root differ")
 		results = append(results, contentOf(t, onlyFinding(t, dir), "plan.json"))
 	}
 	assert.Equal(t, results[0], results[1])

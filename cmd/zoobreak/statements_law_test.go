@@ -57,7 +57,7 @@ func TestNoStatementIsDroppedInSilence(t *testing.T) {
 		p := drawStatingProgram(rand.New(rand.NewPCG(seed, 3)))
 		script := strings.Join(p.lines, "\n")
 		_, zoobreak := programsIn(t, map[string]string{"p.sh": script, "s.yaml": "roles: [{name: c, finish: true, command: sh p.sh}]\nfaults: {max: 0}\n"})
-		r := zoobreak("hunt", "s.yaml", "--seeds", "1..1", "--shrink", "0")
+		r := zoobreak("hunt", "-v", "s.yaml", "--seeds", "1..1", "--shrink", "0")
 		code, says := 0, `eventually "ok": judged`
 		switch {
 		case !p.readable:

@@ -43,7 +43,7 @@ func TestANewCertificateNeedsADate(t *testing.T) {
 	for file, code := range map[string]int{"dies.yaml": 64, "goes-on.yaml": 0, "dated.yaml": 0} {
 		r := zoobreak("run", "--no-faults", file)
 		assert.Equal(t, code, r.code, r.err+r.out)
-		assert.Equal(t, file != "dated.yaml", strings.Contains(r.err+r.out, `"date: YYYY-MM-DD"`), r.err+r.out)
+		assert.Equal(t, file != "dated.yaml", strings.Contains(r.err+r.out, "the setting date"), r.err+r.out)
 	}
 }
 

@@ -108,7 +108,7 @@ func TestReportsOfAFileLockNameNoNode(t *testing.T) {
 	for line, rule := range map[string]string{"acquired L": "was just granted", "phantom": "U6-phantom-acquire", "acquiring L": "lock-granted"} {
 		script := "echo 'zoobreak: acquired L'; echo 'zoobreak: released L'; echo 'zoobreak: " + line + "'; exec sleep 1000"
 		_, zoobreak := programsIn(t, map[string]string{"lock.sh": script})
-		r := zoobreak("hunt", "--clients", "1", "--workers", "1", "--seeds", "1..1", "--shrink", "0", "--", "sh", "lock.sh")
+		r := zoobreak("hunt", "-v", "--clients", "1", "--workers", "1", "--seeds", "1..1", "--shrink", "0", "--", "sh", "lock.sh")
 		assert.Contains(t, r.out, rule)
 		assert.NotRegexp(t, `(lock|its|a) node\b`, strings.ReplaceAll(r.out, "granted without its node", ""), "only the signature may")
 	}

@@ -104,7 +104,7 @@ func TestExitCodes(t *testing.T) {
 		{0, "PASS  servers, seed 1", []string{"run", "servers", "--seed", "1", "--out", saved}},
 		{2, "stopped on request", []string{"replay", filepath.Join(saved, "servers-seed-1"), "--until", "5"}},
 		{64, `no scenario is called "nothing"`, []string{"run", "nothing", "--seed", "1"}},
-		{64, `--seeds "5" is not a range`, []string{"hunt", "--seeds", "5"}},
+		{64, `--seeds "5..x" is not a range`, []string{"hunt", "--seeds", "5..x"}},
 		{64, "no such file", []string{"replay", "missing.json"}},
 	} {
 		out, code := call(t, c.args...)

@@ -40,4 +40,4 @@ def test_each_test_keeps_its_verdict_and_has_its_own_time(project):
     out = project.pytest().stdout
     assert re.findall(r"^(PASSED|FAILED) test_a.py::test_(\w+)", out, re.MULTILINE) == [
         ("PASSED", "plain"), ("PASSED", "slow"), ("FAILED", "wrong"), ("FAILED", "stuck")]
-    assert "1 skipped" in out and "no database" in out and "time_limit" in out
+    assert "1 skipped" in out and "no database" in out and "the setting time-limit" in out
