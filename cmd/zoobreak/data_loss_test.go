@@ -88,6 +88,6 @@ func TestAPassSaysWhatDataLossLeavesUnchecked(t *testing.T) {
 	}
 	r := l.zoobreak("replay", "p.json")
 	require.Zero(t, r.code, r.out+r.err)
-	assert.Contains(t, r.out, "not checked: servers, locks, barriers and queues")
+	assert.Contains(t, r.out, "not checked: the servers in a run with data-loss")
 	assert.NotContains(t, r.out, "what no program declared: locks")
 }

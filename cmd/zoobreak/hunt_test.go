@@ -38,6 +38,10 @@ func requireRun(t *testing.T, o object) {
 		require.NotEmpty(t, o["reason"])
 		delete(o, "reason")
 	}
+	if o["verdict"] == "fail" {
+		require.NotEmpty(t, o["ledger"])
+		delete(o, "ledger")
+	}
 	require.Equal(t, runFields, o.fields())
 	for _, c := range o.list(t, "checks") {
 		delete(c, "measured") // only some measure anything
