@@ -72,7 +72,8 @@ func (t timeline) brief(f Finding, room, words int) (rows []row) {
 			most = briefLogged
 		}
 		r, whole := e.briefRow(all[i], f.Outcome.History.Annotations), all[i].Block
-		if r.Block = abridged(whole, min(most, lines)); e.entry != nil && slices.Contains(blocks, whole) {
+		r.Block = abridged(whole, min(most, lines))
+		if e.entry != nil && slices.Contains(blocks, whole) {
 			r.Block = "" // a stack that is logged twice
 		}
 		left := words - len(strings.Fields(r.line(0)+" "+r.Block))
@@ -103,7 +104,8 @@ func (e event) briefRow(r row, a *recorded.Annotations) row {
 	if r.Fault && !r.Contradiction {
 		r.mark = r.Remark
 	}
-	if r.Site = briefSiteText(a, e.Stack); e.op != nil {
+	r.Site = briefSiteText(a, e.Stack)
+	if e.op != nil {
 		r.Site += libraryText(a, e.op)
 	}
 	return r

@@ -32,7 +32,8 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.
 		out.Warn(runchecks.ClientCosts(log)...)
 	}
 	set.relateFindings(log, out)
-	if out.Recipes = set.scenario.countRecipes(log, out); out.Recipes != nil {
+	out.Recipes = set.scenario.countRecipes(log, out)
+	if out.Recipes != nil {
 		out.Recipes.Excused = recorded.ListOf(judge.Excuses(out.Ledger...))
 	}
 	out.Settle(set.scenario.requiredOps(set.kind, log))

@@ -99,7 +99,8 @@ func chance(key rng.Key) *rand.Rand {
 // Seeds limits the number of seeds, unless a flag chooses them. Use it if there are many tests, or runs are slow.
 func Seeds(n int) Option {
 	return func(h *hunt) {
-		if h.settings.Seeds = ""; n != 0 {
+		h.settings.Seeds = ""
+		if n != 0 {
 			h.settings.Seeds = fmt.Sprint("1..", min(uint64(n), usualSeeds()))
 		}
 	}

@@ -123,7 +123,8 @@ func awaitsALateParty(t *testing.T) {
 // createLateConfig takes three seconds, and only the fixed form creates anything.
 func createLateConfig(p *Process, c *zk.Conn) {
 	c.Exists("/")
-	if time.Sleep(3 * time.Second); isFixed() {
+	time.Sleep(3 * time.Second)
+	if isFixed() {
 		createConfig(p, c)
 	}
 }

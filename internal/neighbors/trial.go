@@ -15,7 +15,7 @@ const (
 	Untested     Result = iota // it could not run, was vacuous or undecided, or missed the rule's precondition
 	Passed                     // it could have shown the failure, and did not
 	Failed                     // it shows the failure
-	OtherFinding               // it fails in another way, which is a matter for a hunt
+	OtherFinding               // it fails in another way, which gives a warning
 )
 
 // Trial is one run of a neighbor.

@@ -97,7 +97,8 @@ func (c *puppet) advance() error {
 	if err != nil || c.isDone() {
 		return err
 	}
-	if c.round = next; c.isDone() && c.Condition && c.undoneSince == 0 {
+	c.round = next
+	if c.isDone() && c.Condition && c.undoneSince == 0 {
 		c.p.Eventually("done", true)
 	}
 	return nil
