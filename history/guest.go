@@ -46,7 +46,7 @@ const (
 	Census   FactKind = "census"
 	Blocked  FactKind = "census.goroutines"  // Guest.Group is goroutines of Client; Client is 0 if it is not known whose
 	LeftOpen FactKind = "census.connections" // Guest.Group is connections of Client, with the stack that dialed them
-	Spinning FactKind = "busy-loop"          // Guest.Group is a goroutine that never blocks; its stack begins at the loop
+	Spinning FactKind = "busy-loop"          // Guest.Group is a goroutine or a thread that never blocks; its stack begins at the loop
 )
 
 // Handshake is the Name of the Wire operation that begins a connection.

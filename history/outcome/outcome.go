@@ -253,6 +253,8 @@ type Outcome struct {
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 	// Orders counts the races between ZooKeeper requests, in a run with holds.
 	Orders recorded.Orders `json:"orders,omitempty"`
+	// ThreadPoints says how much of the user's code had delays, in a run with slow threads.
+	ThreadPoints recorded.Points `json:"thread_points,omitempty"`
 	// Processes names the roles of the servers and clients, if they have any.
 	Processes *Processes `json:"processes,omitempty"`
 	// Declared is what the real processes of each role declared, with the tallies of their assertions.

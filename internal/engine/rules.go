@@ -53,6 +53,12 @@ type Rules struct {
 	ArchivePerTest      bool // each JUnit test has the class-data archive of a training run of its own
 	EditsKeepPath       bool // a plan shows its saved PATH even after an edit, and so shares no start-up with the seeds
 	TriggersInStartup   bool // a request triggers its fault before the start-up ends, and not just after that in the same instant
+	// SpinningUnnoticed neither records a thread that polls without ever waiting, nor slows it down apart from its host.
+	SpinningUnnoticed bool
+	// NarrowDelays finds the user's code by names alone, seldom lets the delays of threads overlap, and gives virtual threads one carrier.
+	NarrowDelays bool
+	// ThreadAssertionsWarn treats an assertion that ends a thread of a client like any other exception there.
+	ThreadAssertionsWarn bool
 	// CollectionsTakeNoTime lets a Java loop that allocates collect garbage any number of times without virtual time passing.
 	CollectionsTakeNoTime bool
 	// ChecksumsIgnored replaces the real paths in a settings file even if the project has a checksum of that file.

@@ -53,6 +53,9 @@ func For(engine int) Rules {
 
 		JVMOptionsInEnvironment: until(9),
 
+		SpinningUnnoticed:     until(11),
+		NarrowDelays:          until(11),
+		ThreadAssertionsWarn:  until(11),
 		SmallModuleArchives:   until(11),
 		ArchivePerTest:        until(10),
 		EditsKeepPath:         until(10),

@@ -42,3 +42,17 @@ type Overtaking struct {
 	Thread Thread `json:"thread"`
 	Weight int    `json:"weight"` // the greater, the closer the point is to the user's code
 }
+
+// Points has the names of the points in the user's code that slow threads have reached. The value says whether one was late there.
+type Points map[string]bool
+
+// Add returns the union. It may change the receiver.
+func (p Points) Add(other Points) Points {
+	if p == nil && len(other) > 0 {
+		p = Points{}
+	}
+	for name, late := range other { //tidy:order-free a union
+		p[name] = p[name] || late
+	}
+	return p
+}
