@@ -14,12 +14,13 @@ const (
 	Always     PropertyKind = "always"
 	Eventually PropertyKind = "eventually"
 	Within     PropertyKind = "within"
+	Attempt    PropertyKind = "attempt"
 )
 
 // IsPropertyRule reports whether a rule is that of a kind of property.
 func IsPropertyRule(id string) bool {
 	kind := PropertyKind(id)
-	return kind == Always || kind == Eventually || kind == Within
+	return kind == Always || kind == Eventually || kind == Within || kind == Attempt
 }
 
 // Statement is what a program says about a property.
@@ -56,7 +57,9 @@ type Property struct {
 	Kind PropertyKind `json:"kind"`
 	Name string       `json:"name"`
 	// Judged counts the states of the tree, the ends of runs or the deadlines on which it was judged. With 0 it has tested nothing.
+	// Of an attempt, it counts the calls that succeeded, and Failed the others.
 	Judged int `json:"judged"`
+	Failed int `json:"failed,omitempty"`
 	// Empty counts the runs in which it read only missing nodes, or the things that happened without being due.
 	Empty int `json:"empty,omitempty"`
 	// Reused counts the deadlines that were ignored, because one with their id had been met.
