@@ -80,6 +80,8 @@ func example(k fault.Info) fault.Clause {
 		c.Who, c.On, c.Nth = fault.It(), fault.OnRacing, 1
 	case k.Kind == fault.SlowThread:
 		c.Who, c.Point, c.Visit = fault.Client(1), "Gate.pass:monitor", 1
+	case k.Kind == fault.LostReply:
+		c.At, c.Who, c.Point, c.Visit = 0, fault.Client(1), "Orders.place:create", 1
 	case k.Can&fault.AServer != 0:
 		c.Who = fault.Server(1)
 	case k.Can&fault.AClient != 0:

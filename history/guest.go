@@ -105,6 +105,7 @@ type Guest struct {
 	Connections []Connection `json:"connections,omitempty"`
 
 	Delay *recorded.Delay `json:"delay,omitempty"` // of a slow thread
+	Write *recorded.Write `json:"write,omitempty"` // whose reply was lost, or its retry
 }
 
 // Content describes Data and Missing, for people.

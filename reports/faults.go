@@ -47,6 +47,7 @@ var effects = map[string]string{
 	"dnsslow":     "the DNS lookups of WHO take HOW longer",
 	"hold":        "a request of WHO is delayed",
 	"slowthread":  "threads of WHO are late",
+	"lostreply":   "the reply to a write of WHO is lost",
 	"quietend":    "a request of WHO is delayed, and the other clients are stopped",
 }
 

@@ -28,7 +28,7 @@ func (w *World) Arm(clauses []fault.Clause) {
 	w.waiting = newWaiting(clauses)
 	for i, c := range clauses {
 		w.scheduleBackup(w.ledger[i])
-		if !c.Waits() && c.Kind != fault.SlowThread { // guests delay their own threads
+		if !c.Waits() && c.Kind != fault.SlowThread && c.Kind != fault.LostReply { // guests carry these out themselves
 			w.Kernel.At(w.due(c), w.actor, faultBegins, uint64(i))
 		}
 	}

@@ -255,6 +255,8 @@ type Outcome struct {
 	Orders recorded.Orders `json:"orders,omitempty"`
 	// ThreadPoints says how much of the user's code had delays, in a run with slow threads.
 	ThreadPoints recorded.Points `json:"thread_points,omitempty"`
+	// Writes has the call sites that wrote to ZooKeeper, in a run of the mode lost-replies.
+	Writes recorded.WriteSites `json:"writes,omitzero"`
 	// Processes names the roles of the servers and clients, if they have any.
 	Processes *Processes `json:"processes,omitempty"`
 	// Declared is what the real processes of each role declared, with the tallies of their assertions.

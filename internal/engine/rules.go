@@ -160,6 +160,7 @@ type Rules struct {
 	ShortSessions   bool // servers grant at most 10 s, unless they run beside a user's, and their knob can only lower that
 	IgnoredSettings bool // servers have modes only for raw clients, and Apache's have no knobs beside a user's servers
 	ShortConf       bool // the answer to conf lacks the lines about elections and the directories' sizes
+	NoLocalAddress  bool // localhost:2181 does not lead a client to them
 
 	// Apache ZooKeeper's servers.
 	FewerKnownCauses  bool // damage to a server's files is not traced, and signatures name fewer known bugs
@@ -172,4 +173,5 @@ type Choices struct {
 	TimeZone                         string
 	FromReady, DurableSetup, LeanJVM bool
 	NoZeroTails, UnorderedAppends    bool
+	LocalServer                      bool
 }

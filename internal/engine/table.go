@@ -140,6 +140,7 @@ func For(engine int) Rules {
 		ShortSessions:   until(10),
 		IgnoredSettings: until(10),
 		ShortConf:       until(10),
+		NoLocalAddress:  until(11),
 
 		FewerKnownCauses:  until(5),
 		NoEpochRepair:     until(5),

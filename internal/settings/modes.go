@@ -13,6 +13,7 @@ import (
 const (
 	Thorough       = "thorough"
 	Threads        = "threads"
+	LostReplies    = "lost-replies"
 	Pauses         = "pauses"
 	Kills          = "kills"
 	Clocks         = "clocks"
@@ -50,6 +51,7 @@ var Modes = []Mode{
 	{Name: StartupCrashes, Needs: Programs | OwnServers | Probe},
 	{Name: DiskDamage, Needs: Programs | OwnServers, Kinds: defaults.DamageKinds, Verdict: true},
 	{Name: DiskErrors, Needs: Programs | OwnServers, Kinds: defaults.DiskErrorKinds},
+	{Name: LostReplies, Needs: Programs | Existing},
 }
 
 // ModeNames returns the names of all modes.

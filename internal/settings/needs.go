@@ -9,6 +9,7 @@ const (
 	Buildable
 	OneProgram
 	Programs
+	Existing
 	Regression
 	Servers
 	ZooKeeper
@@ -36,6 +37,7 @@ var meanings = []struct {
 	{Buildable, "a program, a scenario file given to the command, a World or a Cluster"},
 	{OneProgram, "a program that all clients run; roles have their own counts"},
 	{Programs, "programs of your own"},
+	{Existing, "an existing test: @Simulated, ensemble=False or --no-ensemble"},
 	{Regression, "a test of Go, JUnit or pytest, or --plans"},
 	{Servers, "simulated servers, which an existing test (--no-ensemble) lacks"},
 	{ZooKeeper, "ZooKeeper"},

@@ -51,6 +51,7 @@ type Clause struct {
 
 	// Point and Visit say where a SlowThread waits: at a method and what that is about to do, as in "Gate.pass:monitor", when
 	// the host's threads come there for that time. Visits count from the earliest At of the host's slow threads.
+	// They also name the write of a LostReply.
 	Point string `json:"point,omitempty"`
 	Visit int    `json:"visit,omitempty"`
 
@@ -109,7 +110,7 @@ func (c Clause) Validate() error {
 	if err := c.validateTrigger(); err != nil {
 		return err
 	}
-	if err := cmp.Or(c.validateCrashPoint(), c.validateSide(), c.validateSlowThread()); err != nil {
+	if err := cmp.Or(c.validateCrashPoint(), c.validateSide(), c.validateSlowThread(), c.validateLostReply()); err != nil {
 		return err
 	}
 	if e, _ := event(c.On); c.Who.Kind == "it" && e.By&i.Can == 0 {

@@ -23,6 +23,7 @@ var optional = []Info{
 	{Hold, "a ZooKeeper request waits until a conflicting request of another client has passed", AClient, Time},
 	{QuietEnd, "for guests: a hold during which the other clients are stopped, so that none wakes the held one", AClient, Time},
 	{SlowThread, "opt-in: one thread of a guest is late by some milliseconds, while its others run", AServer | AClient | Own, Delay},
+	{LostReply, "opt-in: in an existing test, a write to ZooKeeper takes effect and its reply is lost", AClient, 0},
 }
 
 // Optional lists the kinds that need guests, or clients of ZooKeeper. Kinds leaves them out, so that a menu made from it keeps its seeds.

@@ -15,6 +15,9 @@ func (c Clause) Simpler(servers int) (all []Clause) {
 	if c.Kind == SlowThread { // a shorter delay is no easier to read, and loses its race after an edit
 		return nil
 	}
+	if c.Kind == LostReply { // it has nothing to reduce
+		return nil
+	}
 	add := func(change func(*Clause)) {
 		d := c
 		if change(&d); d != c && d.Validate() == nil && (!c.Kind.Foreign() || d.Who == c.Who && d.says() == c.says()) {

@@ -19,8 +19,8 @@ const longestThreadDelay = clock.Span(100 * time.Millisecond)
 func (c Clause) validateSlowThread() error {
 	named := c.Point != "" || c.Visit != 0
 	switch {
-	case c.Kind != SlowThread && named:
-		return fmt.Errorf("%s: only %s takes a point and a visit", c.Kind, SlowThread)
+	case c.Kind != SlowThread && c.Kind != LostReply && named:
+		return fmt.Errorf("%s: only %s and %s take a point and a visit", c.Kind, SlowThread, LostReply)
 	case c.Kind != SlowThread:
 	case c.Waits() || c.Who.Index == 0:
 		return fmt.Errorf("%s needs a host with a number, and takes no trigger; write: slowthread client 1 by 50ms to 10%%", c.Kind)

@@ -35,3 +35,10 @@ const (
 
 // ThreadDelayed has Guest.Delay. It is no FaultOn, because a delay is too short to excuse what other faults do.
 const ThreadDelayed history.FactKind = "thread.delayed"
+
+// The facts of the fault lostreply. It has no FaultOn either, because the judge has one row for all that it excuses.
+const (
+	ReplyLost     history.FactKind = "reply.lost"         // Guest.Write has succeeded, and the connection was reset in place of its reply
+	WriteRepeated history.FactKind = "reply.retried"      // the server has answered Guest.Write, which seems to be its retry
+	NotResumed    history.FactKind = "reply.session-lost" // the session had expired before the client was back
+)

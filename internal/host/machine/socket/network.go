@@ -1,6 +1,7 @@
 package socket
 
 import (
+	"cmp"
 	"net/netip"
 	"syscall"
 
@@ -95,7 +96,16 @@ func (st *Stack) hostAt(ip netip.Addr) (*simnet.Host, syscall.Errno) {
 }
 
 func (s tcp) sendSYN(f simnet.Flow) {
-	cfg := &s.st.cfg
+	cfg, dialed := &s.st.cfg, f.To
+	s.interceptor = nil
+	if cfg.Intercept != nil && s.st.isLocal(f.To.Addr()) {
+		s.interceptor = cfg.Intercept()
+	}
+	f = s.st.forward(f)
+	s.standIn = netip.AddrPort{}
+	if f.To != dialed {
+		s.standIn = f.To
+	}
 	target, errno := s.st.hostAt(f.To.Addr())
 	if s.refusal = syscall.ECONNREFUSED; errno != 0 {
 		// The own host refuses it instead. That takes a round trip, so a program that retries at once lets time pass.
@@ -113,6 +123,9 @@ func (s tcp) write(b []byte) {
 	}
 	if loses(s.tap) {
 		return
+	}
+	if s.interceptor != nil {
+		s.interceptor.Sent(b)
 	}
 	if s.full = !s.st.cfg.Host.Send(s.conn, b); s.full {
 		s.st.reprobe()
@@ -191,7 +204,7 @@ func (st *Stack) accepted(conn net.Conn) {
 
 func (s tcp) dialed(errno syscall.Errno) {
 	if report := s.st.cfg.Dialed; report != nil {
-		report(s.Socket, s.remote, errno)
+		report(s.Socket, cmp.Or(s.standIn, s.remote), errno)
 	}
 }
 
@@ -208,7 +221,7 @@ func (s tcp) received(b []byte) {
 	if s.tap != nil {
 		s.tap.Got(cfg.Kernel.Now(), b)
 	}
-	if loses(s.tap) {
+	if loses(s.tap) || s.intercepted(b) {
 		return
 	}
 	s.in.write(b)

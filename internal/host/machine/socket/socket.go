@@ -100,6 +100,9 @@ type Socket struct {
 	maxBacklog int
 
 	peerCredentials Credentials // SO_PEERCRED; a listener has its own here
+
+	interceptor Interceptor
+	standIn     netip.AddrPort // that answers in place of remote, if one does
 }
 
 // protocol is the calls that differ between TCP, UDP and unix sockets.

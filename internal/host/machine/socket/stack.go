@@ -44,6 +44,9 @@ type Config struct {
 	Tap func(port net.Port) Tap
 	// TapAccepted returns the Tap of one that is accepted on a port, or nil.
 	TapAccepted func(port net.Port) Tap
+	// Intercept returns the Interceptor of a TCP connection that is dialed to an address of this host.
+	Intercept func() Interceptor
+	StandIn   StandIn
 	// Reset reports whether a reset arrives together with the bytes that a tap has just seen.
 	Reset func() bool
 	// Dialed is called when a TCP handshake has succeeded or failed.

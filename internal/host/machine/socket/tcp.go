@@ -39,6 +39,7 @@ func (s tcp) listen(backlog int) syscall.Errno {
 		return errno
 	}
 	s.state = listening
+	s.st.cfg.StandIn.listens(s.local.Port())
 	return 0
 }
 

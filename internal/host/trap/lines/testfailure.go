@@ -24,6 +24,9 @@ const (
 	testInterrupted = Prefix + "test-interrupted"
 	// The body of a test has ended after SIGTERM, and its teardown follows.
 	testTearsDown = Prefix + "test-tears-down"
+	// These enclose the method of an existing test, without its set-up and its tear-down.
+	bodyBegan = Prefix + "test-body began"
+	bodyEnded = Prefix + "test-body ended"
 )
 
 // BeginsTeardown reports whether a line says that SIGTERM has led a test to its teardown.
@@ -38,12 +41,15 @@ const maxDeclared = 100
 func (r *TestReport) Declare(line string, now clock.Instant) (taken bool, _ *history.ProcessFailure) {
 	if rest, begins := strings.CutPrefix(line, testBegan); begins {
 		name, _, _ := strings.Cut(rest, " ")
-		r.unfinished = name
+		r.unfinished, r.OutsideBody = name, true
 		return true, nil
 	}
 	switch line {
 	case testEnded:
 		r.unfinished = ""
+		return true, nil
+	case bodyBegan, bodyEnded:
+		r.OutsideBody = line == bodyEnded
 		return true, nil
 	case testTearsDown:
 		return true, nil

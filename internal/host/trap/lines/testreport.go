@@ -12,6 +12,9 @@ import (
 
 // TestReport finds the first failed test in the output of a test runner.
 type TestReport struct {
+	// OutsideBody says that the library of a framework runs the test, and has not declared that its method is running.
+	OutsideBody bool
+
 	format  *reportFormat // nil until a test has failed
 	ended   bool
 	name    string
