@@ -11,9 +11,9 @@ const (
 
 // The facts of a call that may fail only because of a fault. Each has Guest.Statement, and the call began at Guest.Since.
 const (
-	AttemptBegan     history.FactKind = "attempt.began" // left out if the last call of that name has succeeded
-	AttemptSucceeded history.FactKind = "attempt.succeeded"
-	AttemptFailed    history.FactKind = "attempt.failed" // with Guest.Error
+	AttemptBegan     history.FactKind = "declared.attempt" // left out if the last call of that name has succeeded
+	AttemptSucceeded history.FactKind = "declared.attempt-ok"
+	AttemptFailed    history.FactKind = "declared.attempt-failed" // with Guest.Error
 )
 
 // A program has made a statement that cannot be read. Guest.Data is what follows its first word.
