@@ -207,6 +207,8 @@ func factText(f *history.Fact, owner sessionOwners) string {
 	switch f.Kind {
 	case factkind.ThreadDelayed:
 		return "delays a thread"
+	case factkind.ReplyLost, factkind.WriteRepeated, factkind.NotResumed:
+		return lostReplyText(f)
 	case history.NodeCreated:
 		return "creates " + name(string(f.Path)) + coordinates(f)
 	case history.NodeDeleted:

@@ -193,7 +193,7 @@ func (n *narrator) offers(f Finding) []event {
 	case n.seeksCause():
 		events = n.withCauses(events, f.Finding.Property)
 	}
-	events = merged(events, n.namedCause(f.Finding.Cause), n.stallLines(), n.lastNews(), n.failureLines(), n.delays())
+	events = merged(events, n.namedCause(f.Finding.Cause), n.stallLines(), n.lastNews(), n.failureLines(), n.delays(), n.lostReplies())
 	events = n.withOutput(n.foldRepeats(n.withoutBookkeeping(events)))
 	if n.followsTraffic() {
 		events = n.withTraffic(events)

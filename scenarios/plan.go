@@ -84,6 +84,8 @@ type Plan struct {
 	Root *resolved.Root `json:"root,omitempty"`
 	// LeanJVM says that Java programs get options and a class path which make them cheaper to run, and change their system calls.
 	LeanJVM bool `json:"lean_jvm,omitempty"`
+	// LocalServer gives a test without an ensemble a ZooKeeper at localhost:2181, unless it has started its own there.
+	LocalServer bool `json:"local_server,omitempty"`
 	// Finish names the roles whose processes must exit by themselves: see Command.Finish.
 	Finish []string `json:"finish,omitempty"`
 	// Checkout has the folder's name, the PATH and the file times that real processes saw when the plan was saved. Without it they see this machine's.
@@ -137,7 +139,7 @@ func (p *Plan) rules() engine.Rules {
 	}
 	r.Choices = engine.Choices{
 		TimeZone: p.TimeZone, FromReady: p.FromReady, DurableSetup: p.DurableSetup, LeanJVM: p.LeanJVM,
-		NoZeroTails: p.Knobs.NoZeroTails, UnorderedAppends: p.Knobs.UnorderedAppends,
+		NoZeroTails: p.Knobs.NoZeroTails, UnorderedAppends: p.Knobs.UnorderedAppends, LocalServer: p.LocalServer,
 	}
 	return r
 }

@@ -53,7 +53,7 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 		p.Engine = engine
 	}
 	if kind.commands {
-		p.Finish, p.LeanJVM = s.finishingRoles(), s.runsJava()
+		p.Finish, p.LeanJVM, p.LocalServer = s.finishingRoles(), s.runsJava(), s.losesReplies()
 		if kind.apache == nil || kind.guestClients { // Apache's servers alone do not need it
 			p.TimeZone = timeZone
 		}
@@ -210,6 +210,9 @@ func (s *Scenario) drawRoot(kind systemKind, p *Plan, key rng.Key) {
 	early := func(c fault.Clause) bool { // other triggers need a client that has connected
 		if c.Kind == fault.SlowThread { // it begins where the shared start-up ends
 			return patterns.DelaysStartup(c)
+		}
+		if c.Kind == fault.LostReply { // with the same root, its run is most like the one that has shown the write
+			return false
 		}
 		return s.hasSteps() || c.At <= clock.Span(resolved.WarmUp) && (!c.Waits() || p.GuestServers && c.AtCrashPoint())
 	}

@@ -46,6 +46,7 @@ func (s *Scenario) describe(system *patterns.System, p *Plan) *patterns.System {
 	system.Gate, system.Usual, system.Settle = s.gate(), s.Duration, s.Settle
 	system.UsesZooKeeper, system.Writer = s.aimsAtRequests(p), len(s.GuestChecks.Writes) > 0
 	system.Thorough = private.Of(s).Thorough
+	system.LostReplies = s.losesReplies()
 	system.Threads = private.Of(s).Threads
 	if system.Threads || system.Thorough {
 		system.Threaded = s.threadedHosts(p)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/scenarios/internal/aim"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
@@ -46,7 +47,7 @@ func (moduleMethods) OutlineOf(s *Scenario, p *Plan) planner.Outline {
 	atClass := func(c fault.Clause) bool { return patterns.IsDrawn(c) && caveats.IsNumbered(c.Request) }
 	return planner.Outline{
 		Exists: true, AtEnsemble: p.AimsAtZooKeeper, AtClasses: slices.ContainsFunc(p.Faults, atClass),
-		AtTriggers:               s.aimsTriggers(p) && s.aimWorld(p).DependsOnPrograms(p.Faults),
+		AtTriggers:               s.aimsTriggers(p) && s.aimWorld(p).DependsOnPrograms(p.Faults) || slices.ContainsFunc(p.Faults, lostreply.IsFault),
 		ClientsFollowLateServers: s.startsServersLate(p) && s.systemKind().guestClients, MayBranchWarm: s.mayBranchWarm(p),
 	}
 }

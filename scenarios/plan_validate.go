@@ -41,6 +41,8 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("engine is %d; this zoobreak has engine %d", p.Engine, Engine)
 	case p.TimeZone != "" && p.TimeZone != timeZone:
 		return fmt.Errorf("time_zone is %q; it can only be %q. For another zone, set TZ in the env of a role", p.TimeZone, timeZone)
+	case p.LocalServer && !p.hasNoService():
+		return fmt.Errorf("local_server is for a test without an ensemble, and servers is %d", p.Servers)
 	case p.Servers < 1 && !p.hasNoService() || p.Servers > maxServers:
 		return fmt.Errorf("servers is %d; it must be 1 to %d", p.Servers, maxServers)
 	case p.Observers < 0 || p.Observers >= max(p.Servers, 1):

@@ -66,6 +66,7 @@ func (s *Scenario) trainingPlan(engine int) *Plan {
 		return system.DrawTraining(seed, s.System != nil)
 	})
 	p.Faults, p.Lasting, p.LeanJVM, p.Driven.WarmUpWrites = nil, nil, false, 0
+	p.LocalServer = false // a saved plan needs the same classes with and without the mode lost-replies
 	p.Knobs.TCPBackoff, p.Knobs.NoZeroTails, p.Knobs.UnorderedAppends = false, false, false
 	if p.Root != nil {
 		p.Root.FixedBoots = false

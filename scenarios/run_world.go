@@ -134,7 +134,7 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 	return runner.Service{
 		Server: func(id int) sim.Boot { return service.Server(about, id) },
 		Client: func(id int, ops []workloads.Op) sim.Boot { return service.Client(about, id, ops) },
-		Probe:  service.Probe, Programs: s.programs(p, about), Hooks: hooks,
+		Probe:  service.Probe, Programs: s.programs(p, about), Hooks: hooks, LocalServer: p.localServer(),
 		Judge: func(log *history.Log, out *outcome.Outcome) {
 			out.Marks = about.Marks.Counts()
 			if !p.rules().UnconnectedServerBugs {

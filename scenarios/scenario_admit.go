@@ -228,6 +228,8 @@ func (s *Scenario) admitOptional(kind systemKind, p *Plan) error {
 			return fmt.Errorf("faults[%d]: %w", i, err)
 		case c.Kind == fault.SlowThread && !s.hasThreads(c.Who):
 			return fmt.Errorf("faults[%d]: %s: that needs a real process, or a Go program under zoobreak test", i, c)
+		case c.Kind == fault.LostReply && (!p.hasNoService() || c.Who != fault.Client(1)):
+			return fmt.Errorf("faults[%d]: %s: that needs client 1 of an existing test (--no-ensemble); elsewhere use a reset on replying", i, c)
 		case c.Kind == fault.Hold, c.Kind == fault.QuietEnd, c.Kind == fault.SlowThread:
 		case !kind.guestClients && (c.Kind.IsOptional() || runner.AwaitsRequest(c) || c.On == fault.OnWatching || c.On == fault.OnLookup):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients, and scenario %s has none", i, c, s.Name)

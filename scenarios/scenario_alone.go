@@ -15,7 +15,7 @@ var noService = &Service{Name: "none"}
 
 func (p *Plan) hasNoService() bool { return p.Servers == 0 && p.Service == noService.Name }
 
-// RemoveEnsemble leaves the clients, and of all faults only slow threads. Those need no time of their own, so the
+// RemoveEnsemble leaves the clients, and of all faults only slow threads and lost replies. Those need no time of their own, so the
 // run consists of the wait for the clients to finish.
 func (moduleMethods) RemoveEnsemble(s *Scenario) {
 	s.Service, s.Servers, s.MinOps, s.Checkers = noService, 0, 0, nil

@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
@@ -130,7 +131,7 @@ func printScope(w io.Writer, s campaign.Summary) {
 
 // printAimed says which steps of a recipe have met which caveats, and which races were run.
 func printAimed(w io.Writer, s campaign.Summary, verbose bool) {
-	for _, line := range append(caveats.Lines(s.Aimed, verbose), races.Lines(s.Orders, verbose)...) {
+	for _, line := range slices.Concat(caveats.Lines(s.Aimed, verbose), races.Lines(s.Orders, verbose), lostreply.Lines(s.Writes, verbose)) {
 		printable.Fprintf(w, "%s\n", line)
 	}
 }

@@ -158,7 +158,7 @@ func (n *Set) movable(c fault.Clause) bool {
 	switch {
 	case n.limits.Faults == 0 || c.Kind.LosesData(): // the time of a backup counts back from its fault
 		return false
-	case c.Kind == fault.SlowThread: // its point says when it happens
+	case c.Kind == fault.SlowThread, c.Kind == fault.LostReply: // its point says when it happens
 		return false
 	case c.Pattern != "":
 		return true

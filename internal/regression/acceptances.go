@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -45,7 +46,7 @@ func (r *Result) acceptances() (lines []string, unused []reports.Warning) {
 	return lines, unused
 }
 
-// HowToGoOn says how to accept a defect of a library, a warning, a limitation, or a finding in a dependency.
+// HowToGoOn says how to accept a defect of a library, a warning, a limitation, a lost reply, or a finding in a dependency.
 // For any other it is empty: that takes a decision.
 func (a Advice) HowToGoOn(f outcome.Finding) string {
 	switch {
@@ -55,6 +56,8 @@ func (a Advice) HowToGoOn(f outcome.Finding) string {
 		return printable.Sprintf("This is the warning %s, which fails a strict test. If it is harmless, "+a.Accept+".", f.Warning, narrowest(f))
 	case f.Class == outcome.Limitation:
 		return printable.Sprintf("To look past this one, "+a.Accept+".", verdict.OfClass(f.Rule, f.Class))
+	case f.Rule == lostreply.Rule:
+		return printable.Sprintf("If that function may behave so, "+a.Accept+".", f.Signature)
 	case f.Dependency != nil:
 		return printable.Sprintf("If %s is not your code, "+a.Accept+".", f.Dependency.Role, f.Signature)
 	}

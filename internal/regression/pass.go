@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -38,7 +39,7 @@ func (r *Result) Pass() Pass {
 	if r.Verbose {
 		lines = slices.Concat(s.seen(declared.Seen), r.checkedInFull(), accepted, s.excused(), s.tried())
 	}
-	for _, line := range slices.Concat(lines, NeverHeld(s.Declared), s.searched(), r.gaps()) {
+	for _, line := range slices.Concat(lines, lostreply.Lines(s.Writes, r.Verbose), NeverHeld(s.Declared), s.searched(), r.gaps()) {
 		p.Lines = append(p.Lines, printable.Line(line))
 	}
 	return p

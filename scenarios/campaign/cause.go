@@ -29,6 +29,7 @@ func (f *Found) findCause(pool *worker.Pool, replays *replayMemo) {
 		}
 		f.compareOutput(pool, replays)
 		f.confirmCause(pool, replays)
+		f.confirmLostReply(pool, replays)
 		f.compareSessions(pool, replays)
 	}
 }

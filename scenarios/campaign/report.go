@@ -56,7 +56,7 @@ func (r Record) report(o *outcome.Outcome) reports.Finding {
 
 // notes are the caveats that a reader must know.
 func (f *Found) notes() (notes []string) {
-	notes = slices.Concat(limitNotes(f.Outcome), mistakeNotes(f.Outcome), f.Notes)
+	notes = slices.Concat(limitNotes(f.Outcome), mistakeNotes(f.Outcome), f.lostReplyNotes(), f.Notes)
 	switch differ := max(f.Mismatches, f.Of-f.Reproduced); {
 	case differ == 0:
 	case f.Unconfirmed() && f.Scenario.HasInProcessGuests():

@@ -118,6 +118,8 @@ type Run struct {
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 	// Orders is that of the outcome.
 	Orders recorded.Orders `json:"orders,omitempty"`
+	// Writes is that of the outcome.
+	Writes recorded.WriteSites `json:"writes,omitzero"`
 
 	Undecided *Undecided `json:"undecided,omitempty"` // set if a limit of the simulator is why the verdict is unknown
 
@@ -275,7 +277,7 @@ func recordOf(j job, a worker.Answer) Run {
 		x.Faults[f.Kind] = t
 	}
 	x.recordAsked(j.scenario, out.Faults)
-	x.Patterns, x.Aimed, x.Orders = firedByPattern(out.Faults), out.Aimed, out.Orders
+	x.Patterns, x.Aimed, x.Orders, x.Writes = firedByPattern(out.Faults), out.Aimed, out.Orders, out.Writes
 	for _, f := range out.Findings() {
 		x.Seen = append(x.Seen, sightOf(f))
 	}

@@ -66,6 +66,7 @@ func (r *seeds) run(j job) (seedResult, error) {
 	result := r.config.merge(runs)
 	for _, o := range x.observed {
 		r.config.addObserved(&result, o)
+		result.addWrites(o)
 	}
 	return result, nil
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
@@ -110,6 +111,7 @@ func addTotals(out, further *outcome.Outcome) {
 	out.Faults = slices.Concat(out.Faults, fired)
 	out.Aimed = caveats.Sum(caveats.Sum(nil, out.Aimed), further.Aimed)
 	out.Orders = races.Sum(races.Sum(nil, out.Orders), further.Orders)
+	out.Writes = lostreply.Sum(out.Writes, further.Writes)
 	if n := further.Recipes; n != nil {
 		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: n.Properties, Excused: n.Excused})
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
@@ -69,6 +70,8 @@ type Summary struct {
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 	// Orders is the sum of Outcome.Orders.
 	Orders recorded.Orders `json:"orders,omitempty"`
+	// Writes is the sum of Outcome.Writes.
+	Writes recorded.WriteSites `json:"writes,omitzero"`
 	// Ledger says what has become of all that went wrong in the runs.
 	Ledger recorded.Balance `json:"ledger,omitzero"`
 	// Warnings are about the test: first those of the hunt as a whole, then those of its runs.
@@ -175,6 +178,7 @@ func (s *Summary) add(x Run, accept []string) {
 	}
 	s.Aimed = caveats.Sum(s.Aimed, x.Aimed)
 	s.Orders = races.Sum(s.Orders, x.Orders)
+	s.Writes = lostreply.Sum(s.Writes, x.Writes)
 	s.judged(x)
 	s.countPatterns(x, reported)
 	s.Survey.add(x, accept, reported)

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -31,8 +32,9 @@ func effortForVariants(f Found) variantEffort {
 	return variantEffort{samples: 40, shrinks: 6}
 }
 
+// isOwnBug is false after a lost reply, whose signature names the place already.
 func isOwnBug(f outcome.Finding) bool {
-	return f.Class == outcome.Bug && f.Defect == "" && !needsWatchdog(f)
+	return f.Class == outcome.Bug && f.Defect == "" && !needsWatchdog(f) && f.Rule != lostreply.Rule
 }
 
 // mayHaveVariants is false in a shard, whose findings must not depend on which seeds it has.

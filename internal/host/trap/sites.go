@@ -11,7 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 )
 
-// Call sites are collected only in the replay for a report. In any other run Guest.sites is nil.
+// Call sites are collected only in the replay for a report, and to aim lost replies. In any other run Guest.sites is nil.
 
 // collectSites joins the run's collector, if there is one.
 func (g *Guest) collectSites() {

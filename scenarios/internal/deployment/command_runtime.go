@@ -59,6 +59,9 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	if spec.Index > 0 && len(d.ensembleNames().Hosts) > 0 {
 		c.Ensemble = connectStringVariable
 	}
+	if spec.Index > 0 {
+		c.Machine.Sockets.StandIn, c.Machine.Sockets.Intercept = d.standIn(), d.watchWrites(spec.Index)
+	}
 	if decode := c.Machine.Sockets.Tap; spec.Index > 0 && c.Ensemble == "" {
 		d.etcd.Log = spec.Log
 		c.Machine.Sockets.Tap = func(port net.Port) socket.Tap { return d.etcd.Tap(spec.Index, decode(port)) }

@@ -18,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -55,6 +56,7 @@ type Options struct {
 	History    bool                     // keep output and traffic
 	RealInputs bool                     // report inputs from the real machine, which matter only where two runs are compared
 	Sites      bool                     // collect call sites
+	Writes     bool                     // watch the writes of an existing test, with their call sites
 	Print      func(history.OutputLine) // gets the output as it comes
 	Secrets    *secret.Mask
 	Tape       *tape.Session // nil without snapshots
@@ -94,6 +96,7 @@ type Deployment struct {
 	claims     claims
 
 	sites         *processes.Collector // nil: call sites are not collected
+	writes        *lostreply.Watcher   // nil: they are not watched
 	awaitedFinish bool
 
 	etcd    etcdtap.Observer
@@ -116,7 +119,7 @@ func New(w World, s *resolved.Scenario, p *resolved.Plan, o Options) *Deployment
 	if s.Kinds.HasRealProcesses() {
 		d.budget = budget.New(budget.Default)
 	}
-	if o.Sites {
+	if o.Sites || o.Writes {
 		var packages []string
 		if s.System != nil {
 			packages = s.System.Packages

@@ -54,6 +54,7 @@ func (d *Deployment) missingPoints() []history.Warning {
 // Describe adds to an outcome how the processes started and ended, and what they declared.
 func (d *Deployment) Describe(log *history.Log, out *outcome.Outcome) {
 	out.Calls, out.Endings, out.Declared = d.trappedCalls(), d.endings(), d.declared()
+	out.Writes = d.writeSites()
 	d.describeStart(log, out)
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	triggers "github.com/zoobreak/zoobreak/scenarios/internal/aim"
 )
 
@@ -23,6 +24,10 @@ type Observation struct {
 	// Only a run that is made to observe has these two, because they take hooks that other runs lack.
 	Unguarded []string         `json:"unguarded,omitempty"` // the names of the classes that had such a request
 	Triggers  []triggers.Count `json:"triggers,omitempty"`
+
+	// Writes are those of an existing test whose replies can be lost, if the run has WatchedWrites.
+	Writes        []lostreply.Target `json:"writes,omitempty"`
+	WatchedWrites bool               `json:"watched_writes,omitempty"`
 
 	// ZooKeeperUsers are the user's servers that have dialed ZooKeeper.
 	ZooKeeperUsers []int `json:"zookeeper_users,omitempty"`

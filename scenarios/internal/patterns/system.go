@@ -43,6 +43,8 @@ type System struct {
 	Threads  bool        // the user has asked for slow threads
 	Threaded []fault.Who // the hosts that can have them, if Threads or Thorough is set
 
+	LostReplies bool // the user has asked for that mode, in an existing test
+
 	RecipeCalls []workloads.Op // the plan's operations, if they use the whole API of a built-in recipe
 
 	Story []fault.Clause // what Scenario.Story has drawn for the seed

@@ -100,6 +100,7 @@ var table = []section{
 		lostLastWrites,
 		expiryInLastRound,
 		afterTheLoad,
+		oneLostReply,
 	}},
 	{"thorough", []*Pattern{
 		aged,

@@ -26,6 +26,7 @@ var processRules = []checkers.Rule{
 	processRule(history.BadDeclaration, outcome.Misuse, checkers.Safety, "A line that begins with \"zoobreak:\" is a declaration."),
 	processRule(history.AlwaysFailed, outcome.Bug, checkers.Safety, "The condition of an \"always\" assertion is true each time."),
 	processRule(history.UnreachableReached, outcome.Bug, checkers.Safety, "No process reaches an \"unreachable\" assertion."),
+	lostReplyRule,
 }
 
 // Processes checks the real processes of a run.
@@ -79,6 +80,9 @@ func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, ro
 	case x.Kind == history.BadDeclaration:
 		shape, _, _ = strings.Cut(shape, `": `)
 		text = who + " prints " + x.Message
+	}
+	if reportLostReply(e, r, f, text) {
+		return
 	}
 	shape = finer(shape, callerPart(x))
 	rule := processRules[slices.IndexFunc(processRules, func(r checkers.Rule) bool { return r.ID == string(x.Kind) })]

@@ -169,6 +169,9 @@ func (w *world) bootProbe(env sim.Env, now clock.Now) (sim.Server, error) {
 }
 
 func (w *world) startServers() {
+	if boot := w.service.LocalServer; boot != nil {
+		mustStart(w.sim.AddProcess(sim.ServerHost(1), boot))
+	}
 	for _, g := range w.guestServers {
 		g.begin()
 	}

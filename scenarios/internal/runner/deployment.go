@@ -16,7 +16,7 @@ func (w *world) deploy() {
 	o := deployment.Options{
 		History: w.options.History, RealInputs: w.options.Look != nil, Print: w.options.Debugging.Print,
 		Sites: w.options.Debugging.Sites, Secrets: w.secrets, Tape: w.tape, Archives: w.options.Archives, FailedAlone: w.options.failedAlone,
-		Launcher: w.options.RealTime,
+		Launcher: w.options.RealTime, Writes: w.options.watchesWrites(w.plan),
 	}
 	if observer, ok := w.service.Hooks.(serverObserver); ok {
 		o.Attach = observer.Attach

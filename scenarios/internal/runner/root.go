@@ -17,7 +17,7 @@ import (
 
 // sessions yields the ways to start a run. One that is watched or stopped early gets no snapshot, because it may have to be repeated.
 func (o Options) sessions(s *resolved.Scenario, p *resolved.Plan) iter.Seq[*tape.Session] {
-	watched := o.Look != nil || o.Debugging.Print != nil || o.Debugging.Sites
+	watched := o.Look != nil || o.Debugging.Print != nil || o.Debugging.Sites || o.watchesWrites(p)
 	if o.Snapshots == nil || p.Root == nil || o.Until > 0 || o.Debugging.StopAt > 0 || watched {
 		return slices.Values([]*tape.Session{nil})
 	}

@@ -28,6 +28,8 @@ type Service struct {
 	Server func(id int) sim.Boot
 	Client func(id int, ops []workloads.Op) sim.Boot
 	Probe  func(from clock.Instant, settle time.Duration) []workloads.Op
+	// LocalServer, if set, serves an existing test that dials localhost:2181. No fault selects it, and nothing checks it.
+	LocalServer sim.Boot
 	// Programs, if set, is what built-in clients run in place of Client.
 	Programs *Programs
 	Hooks    Hooks

@@ -2,6 +2,7 @@ package processes
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/callsites"
@@ -66,4 +67,14 @@ func (g *Guest) placeRequests() {
 			delete(latest, key{op.Xid, op.Name})
 		}
 	}
+}
+
+// SiteOf returns the call site of a request that the guest has just written.
+func (g *Guest) SiteOf(xid int32, op wire.OpCode) callsites.Site {
+	for _, w := range slices.Backward(g.written) {
+		if w.request == (request{xid, op}) {
+			return w.site
+		}
+	}
+	return callsites.Site{}
 }

@@ -1,0 +1,16 @@
+package trap
+
+import (
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// CallerOf returns where a request to ZooKeeper comes from that the program has just written, as far as that is known.
+func (g *Guest) CallerOf(xid int32, op wire.OpCode) lostreply.Caller {
+	c := lostreply.Caller{OutsideBody: g.tests.OutsideBody}
+	if g.sites != nil {
+		site := g.sites.SiteOf(xid, op)
+		c.Lines, c.Library = site.Lines, site.Library
+	}
+	return c
+}

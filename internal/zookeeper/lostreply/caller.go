@@ -1,0 +1,75 @@
+package lostreply
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// Caller is where a request comes from.
+type Caller struct {
+	// Lines are those of the user, and Library those of the recipes that they have called. Both begin with the innermost.
+	Lines, Library []recorded.Line
+	// OutsideBody says that the test is being set up or torn down.
+	OutsideBody bool
+}
+
+var (
+	// sourceSet matches the folders of Maven and Gradle. Those below are packages, which may have any name.
+	sourceSet   = regexp.MustCompile(`(?:^|/)src/([\w-]+)/(?:java|kotlin|scala|groovy)/`)
+	testSet     = regexp.MustCompile(`(?i)test|^it$`)
+	testSupport = regexp.MustCompile(`(^|/)(tests?/|testing/|(conftest|tests?)\.py$)`)
+)
+
+// isOfTest reports whether a line is in a test, or in a file that only serves tests.
+func isOfTest(l recorded.Line) bool {
+	if m := sourceSet.FindStringSubmatch(l.File); m != nil {
+		return testSet.MatchString(m[1])
+	}
+	file := l.File
+	if _, installed, found := strings.Cut(file, "-packages/"); found {
+		file = installed
+	} else if path.IsAbs(file) { // the folders above a project say nothing about it
+		file = path.Base(file)
+	}
+	return frames.IsTestFile(file) || testSupport.MatchString(file)
+}
+
+// tested returns the calls from the request up to the test's own code. There are none if the request is to be spared.
+func (c Caller) tested() []recorded.Line {
+	if c.OutsideBody {
+		return nil
+	}
+	if i := slices.IndexFunc(c.Lines, isOfTest); i >= 0 {
+		return c.Lines[:i]
+	}
+	return c.Lines
+}
+
+// function returns the outermost of the tested calls, because its contract is the one that the test checks. In a thread of the
+// code under test, it skips the methods that only run tasks.
+func (c Caller) function() string {
+	calls := c.tested()
+	if len(calls) == len(c.Lines) {
+		for len(calls) > 1 && runsTasks.MatchString(calls[len(calls)-1].Function) {
+			calls = calls[:len(calls)-1]
+		}
+	}
+	return calls[len(calls)-1].Function
+}
+
+var runsTasks = regexp.MustCompile(`(^|\.)(run|call|<module>)$`)
+
+// describeCalls tells the call sites of one operation apart.
+func describeCalls(operation string, calls ...[]recorded.Line) string {
+	var places []string
+	for _, l := range slices.Concat(calls...) {
+		places = append(places, fmt.Sprintf("%s:%d", path.Base(l.File), l.Number))
+	}
+	return operation + " at " + strings.Join(places, " < ")
+}

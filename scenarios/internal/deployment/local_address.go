@@ -1,0 +1,39 @@
+package deployment
+
+import (
+	"net/netip"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/sim"
+)
+
+// usualPort is the default of every client of ZooKeeper.
+const usualPort = 2181
+
+// standIn leads a client that dials localhost:2181 to the simulated ZooKeeper, unless it has a server there.
+func (d *Deployment) standIn() socket.StandIn {
+	servers := d.plan.Servers
+	switch {
+	case d.plan.Rules.NoLocalAddress || d.options.Launcher != nil:
+		return socket.StandIn{}
+	case d.plan.Rules.LocalServer:
+		servers = 1
+	case d.scenario.Port != usualPort: // the servers are the user's own
+		return socket.StandIn{}
+	}
+	s := socket.StandIn{Port: usualPort, Shadows: d.warnOfShadowedServer}
+	for i := 1; i <= servers; i++ {
+		s.Hosts = append(s.Hosts, netip.MustParseAddr(sim.ServerHost(i)))
+	}
+	return s
+}
+
+func (d *Deployment) warnOfShadowedServer() {
+	d.world.Warn(history.Warning{
+		Kind: warnings.InputSuspect, Subject: "localhost:2181",
+		Message: "the program dialed localhost:2181 before it listened there, so that address leads to the simulated ZooKeeper and not to its own server",
+		Remedy:  "start the server before the first connection, or on another port",
+	})
+}
