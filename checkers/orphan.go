@@ -69,7 +69,7 @@ func (o *orphan) judgeFailed(op, granted *history.Op, i int) {
 func (o *orphan) leftByLock(op *history.Op, next uint64) *Ephemeral {
 	for _, n := range o.nodes {
 		mine := o.index().Session(n.Session).Client == op.Client && n.isChildOf(op.Name)
-		if mine && n.Leftover && op.Call < n.Created && n.Created < next && n.Deleted > op.Return {
+		if mine && n.Leftover && op.Call < n.Created && n.Created < next && n.Deleted > op.Return && !o.isOfNextAttempt(op, n) {
 			return n
 		}
 	}

@@ -2,9 +2,11 @@ package checkers
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -15,6 +17,20 @@ const shutdownTime = time.Second
 func (o *orphan) isAccountedFor(failed *history.Op, n *Ephemeral) bool {
 	holdRules := slices.ContainsFunc(o.Facts, func(f history.Fact) bool { return f.Guest != nil && f.Guest.HoldRules })
 	return holdRules && (o.shutsDown(failed, n) || o.asksInParallel(failed.Client, max(failed.Return, n.Created)))
+}
+
+// isOfNextAttempt reports whether a client requested a node after it had announced another attempt. One that never returns is no
+// operation of the history.
+func (o *orphan) isOfNextAttempt(failed *history.Op, n *Ephemeral) bool {
+	next := slices.IndexFunc(o.Facts, func(f history.Fact) bool {
+		return f.Kind == history.AcquireBegan && f.Client == failed.Client && failed.Return < f.Seq && f.Seq < n.Created
+	})
+	if next < 0 {
+		return false
+	}
+	return slices.ContainsFunc(o.index().Requests(failed.Client, o.Facts[next].Seq, n.Created), func(op *history.Op) bool {
+		return held.IsCreate(op) && op.Status != history.Fail && strings.HasPrefix(n.Path, string(op.Path)) // without a reply it lacks the number
+	})
 }
 
 // shutsDown reports whether the program gave up the node's session at once.

@@ -88,6 +88,19 @@ func TestOrphanOfAFailedLock(t *testing.T) {
 			s.end(holding, history.OK, nil)
 		}, verdict: outcome.Pass, examined: 2, threat: 1},
 
+		{name: "also if that call never returns", log: func(s *story) {
+			s.did(lockOp(history.Acquire, 1, 0), history.Fail)
+			s.fact(history.AcquireBegan, 0, history.Fact{Client: 1, Path: "/lock"})
+			s.did(history.Op{Kind: history.Wire, Name: "create", Client: 1, Session: sessionOf(1), Path: "/lock/n-0"}, history.OK)
+			s.creates(1, "/lock/n-0", 1)
+		}, verdict: outcome.Pass, examined: 1, threat: 1},
+
+		{name: "but not a late node that the next call has not requested", log: func(s *story) {
+			s.did(lockOp(history.Acquire, 1, 0), history.Unknown)
+			s.fact(history.AcquireBegan, 0, history.Fact{Client: 1, Path: "/lock"})
+			s.creates(1, "/lock/n-0", 1)
+		}, verdict: outcome.Fail, examined: 1, threat: 1, found: found},
+
 		{name: "so are nodes of others, elsewhere, and from before", log: func(s *story) {
 			s.did(history.Op{Kind: history.Wire, Name: "connect", Client: 2, Session: sessionOf(2)}, history.OK)
 			s.creates(1, "/lock/n-0", 1)

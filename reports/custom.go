@@ -35,7 +35,7 @@ func (w wording) factText(f *history.Fact) string {
 	case f.Kind == history.FaultOff:
 		return "ends: " + name(actor.NamedFault(w.log, w.resolved(w.beginOf(f))).Short())
 	case f.Kind == history.SessionExpired || f.Kind == history.SessionClosing:
-		return endText(f.Session, w.log.HostName(w.owner[f.Session]), f.Kind == history.SessionExpired)
+		return endText(f.Session, w.owner.name(w.log, f.Session), f.Kind == history.SessionExpired)
 	case f.Kind == history.Census && w.processes:
 		return "lists the connections that are left"
 	}

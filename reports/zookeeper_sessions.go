@@ -10,6 +10,14 @@ import (
 // sessionOwners maps a session to its client.
 type sessionOwners map[wire.SessionID]int
 
+// name returns that of a session's client. No client is seen with a session whose first reply was lost.
+func (o sessionOwners) name(log *history.Log, s wire.SessionID) string {
+	if client, known := o[s]; known {
+		return log.HostName(client)
+	}
+	return "an unknown client"
+}
+
 // Owners maps each session to the first client seen with it.
 func Owners(ops []history.Op) map[wire.SessionID]int {
 	owner := map[wire.SessionID]int{}

@@ -61,8 +61,8 @@ func (s *symptom) unlessLeaked(head *held.Node) *held.Node {
 	return head
 }
 
-// orphanIn returns the node that a failed attempt has left. The rule also cites that of the next attempt, if that never returns.
-// The node in its way is then the one to explain.
+// orphanIn returns the node that a failed attempt has left. The rule also cites that of the next attempt, if that is not announced
+// and never returns. The node in its way is then the one to explain.
 func (s *symptom) orphanIn(e evidence) *held.Node {
 	failed := e.lastAttempt()
 	n := held.First(s.Nodes(), func(n *held.Node) bool { return failed != nil && n.Client == failed.Client && e.citesNode(n) })
