@@ -1,6 +1,7 @@
 package gozookeeper
 
 import (
+	"net"
 	"testing"
 	"time"
 
@@ -21,10 +22,39 @@ func lockOrClose(conn *zk.Conn, lock *zk.Lock) bool {
 	return lock.Lock() == nil && timeout.Stop() && conn.SessionID() == before // go-zookeeper/stale-grant
 }
 
+// impatientConn avoids go-zookeeper/slow-handshake. The library's first read deadline is that of the handshake.
+type impatientConn struct {
+	net.Conn
+	limit time.Duration // 0 once it has been applied
+}
+
+func (c *impatientConn) SetReadDeadline(deadline time.Time) error {
+	if c.limit > 0 {
+		deadline, c.limit = time.Now().Add(c.limit), 0
+	}
+	return c.Conn.SetReadDeadline(deadline)
+}
+
+// connectImpatiently leaves time to try every server within one session timeout.
+func connectImpatiently(p *zootest.Process) *zk.Conn {
+	dial := func(network, address string, timeout time.Duration) (net.Conn, error) {
+		conn, err := p.Dial(network, address, timeout)
+		if err != nil {
+			return nil, err
+		}
+		return &impatientConn{conn, session / time.Duration(len(p.Servers()))}, nil
+	}
+	conn, _, err := zk.Connect(p.Servers(), session, zk.WithDialer(dial), zk.WithLogger(p))
+	if err != nil {
+		panic(err) // only if there is no address
+	}
+	return conn
+}
+
 func TestALockWithWorkarounds(t *testing.T) {
 	zootest.Hunt(t, world(3), func(p *zootest.Process) {
 		for ; p.Running(); time.Sleep(time.Second) {
-			conn := connect(p)
+			conn := connectImpatiently(p)
 			lock := zk.NewLock(conn, "/lock", zk.WorldACL(zk.PermAll))
 			for p.Running() && lockOrClose(conn, lock) {
 				p.Acquired(0)

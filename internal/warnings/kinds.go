@@ -17,5 +17,6 @@ const (
 	ProgramSkipped    history.WarningKind = "program-skipped"
 	RunUndecided      history.WarningKind = "run-undecided"
 	SettingIgnored    history.WarningKind = "setting-ignored"
+	SlowFailover      history.WarningKind = "slow-failover"
 	ToolchainLimit    history.WarningKind = "toolchain-limit"
 )

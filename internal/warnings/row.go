@@ -71,5 +71,5 @@ func Accepts(pattern string, w history.Warning) bool {
 	case w.Rule != "":
 		return outcome.Matches(pattern, w.Rule, w.Subject)
 	}
-	return w.Kind == LibraryDefect && pattern == w.Subject
+	return (w.Kind == LibraryDefect || w.Kind == SlowFailover) && w.Subject != "" && pattern == w.Subject
 }

@@ -64,7 +64,7 @@ var possibleBugs = []Row{
 		"Wait longer after each failure.",
 	},
 	{
-		"slow-failover", MayBeBug, "Session lost in a slow failover",
+		SlowFailover, MayBeBug, "Session lost in a slow failover",
 		"A client waited so long for the handshake of one silent server that the others expired its session.",
 		"Limit each attempt to the session timeout divided by the number of servers, or accept the warning if losing a session is harmless.",
 	},
@@ -273,7 +273,7 @@ var weaknesses = []Row{
 	},
 	{
 		"test-differs", Weakens, "Test differs in the simulator",
-		"A part of a pytest test, such as an argument, a fixture or a property, does not work in the simulator as it is written.",
+		"A part of a JUnit or pytest test, such as an argument, a fixture or a property, does not work in the simulator as it is written.",
 		"Change the part that the warning names.",
 	},
 	{
@@ -282,9 +282,9 @@ var weaknesses = []Row{
 		"If it is only slow, raise the time limit.",
 	},
 	{
-		ToolchainLimit, Weakens, "Limit of this go test",
-		"Under this build of the test, zoobreak cannot watch assertions or bypass the cache of results.",
-		"Follow the warning, or run the test with zoobreak test.",
+		ToolchainLimit, Weakens, "Limit of this build or machine",
+		"With these tools, zoobreak cannot do all that it usually does, such as watching assertions or bypassing the cache of results.",
+		"Follow the warning. In Go, run the test with zoobreak test.",
 	},
 	{
 		"unsynced-rename", Weakens, "Rename without a sync",

@@ -322,7 +322,7 @@ var simulationArrows = []Arrow{
 	{"internal/zookeeper/defects", to("history history/outcome wire internal/histories/held internal/histories/frames"), "recognizes a defect in traffic and stacks"},
 	{"internal/zookeeper/defects", to("internal/warnings internal/lib/private"), "warns of an excused defect, and reads all occurrences of a finding"},
 	{"checkers/internal/excuses", to("internal/zookeeper/defects"), "names the defects that it excuses"},
-	{"scenarios/internal/runchecks", to("internal/zookeeper/defects"), "warns of those"},
+	{"scenarios/internal/runchecks", to("internal/zookeeper/defects internal/warnings"), "warns of those"},
 	{"scenarios", to("internal/zookeeper/defects"), "names the findings of a run"},
 	{"scenarios/campaign", to("internal/zookeeper/defects"), "confirms a name by call sites"},
 	{"explain", to("internal/zookeeper/defects"), "describes each defect"},

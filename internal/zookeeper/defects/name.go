@@ -49,6 +49,15 @@ func nameOf(x *held.Index, f outcome.Finding) string {
 	return ""
 }
 
+// OfCrash returns the defect that explains a crash which is no finding, if the history alone proves it.
+func OfCrash(log *history.Log, crash *history.Fact) (Defect, bool) {
+	proofs := explain(held.Of(log), outcome.Finding{Rule: string(history.Crashed), Evidence: []uint64{crash.Seq}})
+	if len(proofs) == 0 || len(proofs[0].recipe) > 0 {
+		return Defect{}, false
+	}
+	return proofs[0].Defect, true
+}
+
 // proof is a defect, and the request in which it showed.
 type proof struct {
 	Defect

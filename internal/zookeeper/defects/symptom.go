@@ -1,6 +1,7 @@
 package defects
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -48,7 +49,7 @@ func symptomsOf(x *held.Index, f outcome.Finding) []symptom {
 	case "ME-belief", "one-holder":
 		s.holds = e.holds()
 	case "view-converges":
-		s.view = e.fact(history.DeclaredChildren)
+		s.view = cmp.Or(e.fact(history.DeclaredChildren), e.fact(history.DeclaredData))
 	case "barrier-holds":
 		if e.fact(factkind.DeclaredLeft) == nil {
 			s.passed = e.fact(factkind.DeclaredPassed)

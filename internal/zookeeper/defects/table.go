@@ -74,6 +74,11 @@ var Table = []Defect{
 	},
 	{Name: "kazoo/queue-lost-item", Library: kazoo, Effect: itemIsLost, recognize: lostItem(kazooItem), recipe: kazooQueues},
 	{
+		Name: "kazoo/failed-lookup", Library: Library{"kazoo", "2.8"}, recognize: failedLookup,
+		Effect: "If no server's name resolves during a reconnect, the client closes itself and never connects again.",
+		Remedy: Remedy{"upgrade to kazoo 2.9 or later", "examples/kazoo/README.md"},
+	},
+	{
 		Name: "kazoo/children-watch", Library: kazoo, recognize: childrenWatchStops, recipe: []string{"kazoo/recipe/watchers.py"},
 		Effect: "If the connection breaks again just after a reconnect, ChildrenWatch stops for good.",
 	},
@@ -155,7 +160,8 @@ var Table = []Defect{
 	},
 	{
 		Name: GoSlowHandshake, Library: goZK,
-		Effect: "If a server dies during the handshake, all calls wait for almost seven session timeouts, although other servers would answer.",
+		Effect: "If a server falls silent during the handshake, all calls wait for almost seven session timeouts, and the session expires.",
+		Remedy: Remedy{"shorten the first read deadline of each connection in your dialer", goExample},
 	},
 	{
 		Name: GoBlockedFlush, Library: goZK,

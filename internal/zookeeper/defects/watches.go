@@ -32,7 +32,7 @@ func (s *symptom) missesChange(op *history.Op) bool {
 
 // childrenWatchStops recognizes a listing that followed a reconnect at once, and whose reply was the last of that connection.
 func childrenWatchStops(s *symptom) *history.Op {
-	if s.view == nil {
+	if s.view == nil || s.view.Kind != history.DeclaredChildren {
 		return nil
 	}
 	listing := s.lastSent(s.view.Client, func(op *history.Op) bool { return held.IsListing(op) && op.Path == s.view.Path })

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
@@ -53,7 +54,7 @@ func (l ledger) fail(f outcome.Finding, w history.Warning) string {
 	f.Warning, f.Quote = w.Kind, cmp.Or(f.Quote, "A strict test has no warning that may be a bug.")
 	f.Signature = strings.TrimSuffix(f.Rule+": "+strings.TrimPrefix(w.Subject, f.Rule+": "), ": ")
 	f.Detail += fmt.Sprintf("This fails because the test is strict (%s). %s\n", w.Kind, row.Meaning)
-	if f.Checker == strictChecker && w.Remedy != "" {
+	if f.Checker == strictChecker && w.Remedy != "" && f.Defect == "" { // a report gives the workaround of a defect
 		f.Detail += "Remedy: " + w.Remedy + ".\n"
 	}
 	i := slices.IndexFunc(l.out.Checks, func(c outcome.Check) bool { return c.Name == f.Checker })
@@ -80,6 +81,9 @@ func Close(out *outcome.Outcome, strict bool) {
 			continue
 		}
 		f := outcome.Finding{Checker: strictChecker, Rule: cmp.Or(w.Rule, string(w.Kind)), Class: outcome.Bug, Message: w.Message}
+		if d, named := defects.Find(w.Subject); named {
+			f.Defect = d.Name
+		}
 		l.enter(&entry{Finding: f, kind: recorded.OwnCheck, decision: decision{ruling: recorded.Doubted, warning: w}}, "")
 	}
 	if l.strict {

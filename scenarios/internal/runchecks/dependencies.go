@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 )
 
 // Dependencies has, for the number of each server, the servers that it depends on.
@@ -73,12 +74,16 @@ func (roles Roles) RestartNotes(log *history.Log) (all []history.Warning) {
 		if supervisor.IsLostSession(x.Away) {
 			restart = "is started again"
 		}
-		all = append(all, history.Warning{
+		w := history.Warning{
 			Kind: history.OptionalRuleBroken, Rule: rule, Subject: finer(rule+": "+x.Exit, roles.part(f.Client)),
 			Message: fmt.Sprintf("at %s %s ends with %s (%s), and %s: %s",
 				f.At, log.HostName(f.Client), x.Exit, absenceText(log, x.Away), restart, cmp.Or(x.Reason, x.Error, x.Message, "it prints no error")),
 			Remedy: `if it must not rely on a restart, write "checks: all" in the file`,
-		})
+		}
+		if d, named := defects.OfCrash(log, f); named {
+			w = d.Warning(rule, w.Message)
+		}
+		all = append(all, w)
 	}
 	return all
 }

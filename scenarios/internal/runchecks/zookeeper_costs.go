@@ -6,6 +6,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -42,7 +44,7 @@ func leakedWatch(log *history.Log) []history.Warning {
 }
 
 // slowFailover finds a session that a leader has expired while its client, which no fault hindered, waited at one silent server.
-func slowFailover(log *history.Log) []history.Warning {
+func slowFailover(log *history.Log) (all []history.Warning) {
 	x := held.Of(log)
 	for i := range log.Ops {
 		op := &log.Ops[i]
@@ -58,12 +60,23 @@ func slowFailover(log *history.Log) []history.Warning {
 		if s.Expired.At.Sub(op.ReturnAt) > timeout/2 { // the session has outlived this attempt
 			continue
 		}
-		return []history.Warning{{
-			Kind: "slow-failover",
-			Message: fmt.Sprintf("at %s, %s waits %.1f s for the handshake of one silent server, and the others expire its session",
-				op.CallAt, log.HostName(op.Client), waited.Seconds()),
-			Remedy: "limit each handshake to the session timeout divided by the number of servers; if the library cannot, and the program survives an expiry, accept slow-failover",
-		}}
+		if w := failoverWarning(x, op); !slices.ContainsFunc(all, w.Same) {
+			all = append(all, w)
+		}
 	}
-	return nil
+	return all
+}
+
+// failoverWarning has the name of the library's defect as its subject, if there is one.
+func failoverWarning(x *held.Index, hello *history.Op) history.Warning {
+	w := history.Warning{
+		Message: fmt.Sprintf("at %s, %s waits %.1f s for the handshake of one silent server, and the others expire its session",
+			hello.CallAt, x.HostName(hello.Client), hello.ReturnAt.Sub(hello.CallAt).Seconds()),
+		Remedy: "limit each handshake to the session timeout divided by the number of servers; if the library cannot, and the program survives an expiry, accept slow-failover",
+	}
+	if d, named := defects.OfSlowFailover(x, hello.Client); named {
+		w = d.Warning("", w.Message)
+	}
+	w.Kind = warnings.SlowFailover
+	return w
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -43,4 +44,12 @@ func TestAFailoverIsSlowIfOneHandshakeTakesTheSession(t *testing.T) {
 	require.Len(t, ClientCosts(waiting(9*second, "pause")), 1)
 	require.Empty(t, ClientCosts(waiting(3*second, "pause")))
 	require.Empty(t, ClientCosts(waiting(9*second, "cut")), "the client may have had no way to the others")
+
+	for library, named := range map[string]bool{"github.com/go-zookeeper/zk": true, "example.org/own": false} {
+		log := waiting(9*second, "pause")
+		log.Facts = append(log.Facts, history.Fact{Seq: 7, Kind: history.Dialed, Client: 1, Guest: &history.Guest{Library: library, ZooKeeper: true}})
+		w := ClientCosts(log)[0]
+		require.Equal(t, named, warnings.Accepts("go-zookeeper/slow-handshake", w))
+		require.True(t, warnings.Accepts("slow-failover", w))
+	}
 }
