@@ -37,9 +37,9 @@ func (h *hunt) pass(r *regression.Result) {
 	h.attributes(map[string]string{"runs": fmt.Sprint(s.Runs), "tier": h.scenario.Tier()})
 }
 
-// warnIfUndeclared is needed because go test hides the log of a pass, which says the same.
+// warnIfUndeclared is needed because go test hides the log of a pass, which says the same. An assertion counts as a property does.
 func (h *hunt) warnIfUndeclared(s campaign.Summary) {
-	if declared.Nothing(s.Recipes) && len(h.judges) == 0 {
+	if declared.Nothing(s.Recipes) && len(h.judges) == 0 && !hasAssertion(h.program) {
 		const text = "%s The test's assertions and the checks that are always on, such as for panics and hangs, did apply."
 		h.warn(regression.Warning(warnings.NothingDeclared, "", text, declared.Counts(s.Recipes)))
 	}

@@ -38,6 +38,9 @@ func (h *hunt) completeTest() {
 	h.t.Helper()
 	t := &h.test
 	t.Scenario, t.Checkers, t.Kinds, t.KeepGoing, t.Advice = h.scenario, h.judges, h.kinds, h.settings.KeepGoing, advice
+	if h.killsLeftOut {
+		t.Advice.Restarts = "run this test with zoobreak test"
+	}
 	t.Verbose, t.FaultsOff = h.settings.Verbose, h.faultsOffByFlag
 	t.Open = func(*campaign.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.scenario, h.pool, nil }
 	t.Request, t.ExactUnsigned = worker.Request{Scenario: h.scenario.Name, Fresh: true, History: true, Trace: true}, true

@@ -87,7 +87,7 @@ func (w World) settings() settings.Settings {
 
 func (w World) blueprint(t *testing.T, program func(p *Process), options []Option) (b blueprint, err error) {
 	t.Helper()
-	b = blueprint{facts: settings.OneProgram, options: append(slices.Clip(options), operationsOfProgram)}
+	b = blueprint{facts: settings.OneProgram, options: append(slices.Clip(options), operationsOfProgram, func(h *hunt) { h.program = program })}
 	b.rebuild = func(x settings.Settings) (*scenarios.Scenario, error) {
 		t.Helper()
 		w.Servers, w.Clients, w.Apache = x.Ensemble, x.Clients, x.Apache
@@ -122,7 +122,7 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 		t.Fatalf("zootest: invalid world: %v", err)
 	}
 	if (w.Pauses || w.Kills || w.Clocks || w.Slowness) && !guest.Exact && os.Getenv(worker.Env) == "" {
-		options = append(slices.Clip(options), warnOfStockRuntime)
+		options = append(slices.Clip(options), warnOfStockRuntime, func(h *hunt) { h.killsLeftOut = w.Kills })
 	}
 	b, err := w.blueprint(t, program, options)
 	if err != nil {
@@ -143,7 +143,7 @@ func (b blueprint) hunt(t *testing.T) {
 	refuseLostInputs(t)
 	b.withOptions(t, b.scenario) // an invalid option fails here, at the caller's line
 	var h *hunt
-	err := settings.Request{Entries: sharedEntries()}.Fit(func(r settings.Request) (err error) {
+	err := settings.Request{From: settings.GoTest, Entries: sharedEntries()}.Fit(func(r settings.Request) (err error) {
 		h, err = b.configured(t, r)
 		return err
 	})
@@ -230,6 +230,9 @@ type hunt struct {
 	settings        settings.Resolved
 	entries         []settings.Entry // given to Setting
 	faultsOffByFlag bool             // the test itself asks for faults
+
+	program      func(*Process) // of a World; otherwise nil
+	killsLeftOut bool           // the World asks for kills, which the stock runtime lacks
 }
 
 // admit fails the test if what is asked for cannot be.

@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 	"github.com/zoobreak/zoobreak/reports"
@@ -69,7 +69,7 @@ func withChosenServers(s *scenarios.Scenario) error {
 	if d, isRead := source(s); isRead && dropsSettings {
 		p := s.Draw(1)
 		for _, name := range slices.Concat(lostFields(d.file.Fixed.Knobs, p.Knobs), lostFields(d.file.Fixed.Modes, p.Modes)) {
-			fmt.Fprintf(os.Stderr, "zoobreak: warning: the file's setting %s has no effect on Apache's servers\n", name)
+			warnNow(os.Stderr, warnings.SettingIgnored, "the file's setting %s has no effect on Apache's servers", name)
 		}
 	}
 	return nil

@@ -15,7 +15,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
 	"github.com/zoobreak/zoobreak/internal/cli/self"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -30,7 +30,7 @@ func (f huntFlags) pool(c *cobra.Command) (*worker.Pool, *codecov.Tally, error) 
 		if err == nil {
 			return pool, tally, nil
 		}
-		printable.Fprintf(c.ErrOrStderr(), "zoobreak: warning: no code coverage, so only server states guide the search: %v\n", err)
+		warnNow(c.ErrOrStderr(), warnings.ToolchainLimit, "no code coverage, so only server states guide the search: %v", err)
 	}
 	pool, err := newPool(f.set.Workers)
 	return pool, nil, err

@@ -10,10 +10,10 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/host/container/store"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -86,7 +86,7 @@ func readScenario(name string) (*scenarios.Scenario, error) {
 	if all := filepath.SplitList(os.Getenv(scenariosEnv)); !slices.Contains(all, file) {
 		os.Setenv(scenariosEnv, strings.Join(append(all, file), string(filepath.ListSeparator)))
 		for _, w := range f.Warnings() { // only here, so that workers do not repeat them
-			printable.Fprintf(os.Stderr, "zoobreak: warning: %s: %v\n", name, w)
+			warnNow(os.Stderr, warnings.InputSuspect, "%s: %v", name, w)
 		}
 	}
 	return s, nil

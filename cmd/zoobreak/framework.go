@@ -6,10 +6,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync/atomic"
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/regression"
@@ -36,10 +38,11 @@ type testFlags struct {
 	framework     framework
 	pathsFrom     string
 	real          realFlags
+	warnings      []history.Warning
 }
 
 var (
-	onlyForTests = []string{"plan", "settings-from", "replay-command", "lifeline", "test-name", "framework", "paths-from", "real", "runs", "debug"}
+	onlyForTests = []string{"plan", "settings-from", "replay-command", "lifeline", "test-name", "framework", "warn", "paths-from", "real", "runs", "debug"}
 	notForTests  = []string{"shard", "resume", "result", "junit", "cover"}
 )
 
@@ -49,9 +52,19 @@ func (f *testFlags) addTo(c *cobra.Command) {
 	c.Flags().StringVar(&f.replayCommand, "replay-command", "", "with --plans: the `command` that a report shows, in which {plan} stands for the plan's file")
 	c.Flags().BoolVar(&f.lifeline, "lifeline", false, "with --plans: end when standard input is closed")
 	c.Flags().StringVar(&f.name, "test-name", "", "with --plans: the `name` in the title of a report")
-	c.Flags().Func("framework", "with --plans: give advice in the terms of this `framework`, junit or pytest", f.framework.set)
+	c.Flags().Var(&f.framework, "framework", "with --plans: give advice in the terms of this `framework`, junit or pytest")
+	c.Flags().Func("warn", "with --plans: add a warning of the framework's own, as `KIND=TEXT`", f.addWarning)
 	c.Flags().StringVar(&f.pathsFrom, "paths-from", "", "with --plans: print paths as they open from this `directory`")
 	f.real.addTo(c, "with --plans: run no seeds, and the saved plans")
+}
+
+func (f *testFlags) addWarning(value string) error {
+	kind, text, _ := strings.Cut(value, "=")
+	if kind == "" || text == "" {
+		return errors.New("it must be KIND=TEXT")
+	}
+	f.warnings = append(f.warnings, history.Warning{Kind: history.WarningKind(kind), Subject: text, Message: text})
+	return nil
 }
 
 // takesPlans completes hunt. It comes after takesProgram, so that a mistake in the program is a result too.
@@ -187,7 +200,7 @@ func (t *frameworkTest) open(args []string) (err error) {
 	if e := t.set.Origin("no-faults"); t.set.NoFaults && t.test.plan != "" {
 		warnOfSettings(e.Ignored("a plan keeps its faults"))
 	}
-	for _, w := range warnedOfSettings {
+	for _, w := range slices.Concat(warnedOfSettings, t.test.warnings) {
 		t.result.warn(w.Kind, w.Subject, "%s", w.Message)
 	}
 	for _, w := range t.scenario.file.Warnings() {

@@ -34,7 +34,10 @@ func (f framework) advice() regression.Advice {
 	}
 }
 
-func (f *framework) set(name string) error {
+func (f *framework) String() string { return string(*f) }
+func (*framework) Type() string     { return "string" }
+
+func (f *framework) Set(name string) error {
 	if _, known := frameworkTerms[framework(name)]; !known {
 		return errors.New("it must be junit or pytest")
 	}

@@ -19,8 +19,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -257,7 +257,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	}
 	defer cfg.Pool.Close()
 	if err := checkOut(f.out); err != nil { // a hunt that passes needs no files
-		printable.Fprintf(c.ErrOrStderr(), "zoobreak: warning: %v; no finding can be saved\n", err)
+		warnNow(c.ErrOrStderr(), warnings.NotSaved, "%v; no finding can be saved", err)
 	}
 	f.noteVariables(c)
 	if cfg.Journal, err = openJournal(c.ErrOrStderr(), cfg, test, f); err != nil {

@@ -22,6 +22,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -217,7 +218,7 @@ func hold(c *cobra.Command, l stoppedLine, hosts []trap.Host) error {
 	for _, h := range hosts {
 		processes, err := h.Hold()
 		if err != nil {
-			printable.Fprintf(c.ErrOrStderr(), "zoobreak: warning: a debugger may be unable to attach to %s: %v\n", cmp.Or(h.HostName, h.Name), err)
+			warnNow(c.ErrOrStderr(), warnings.ToolchainLimit, "a debugger may be unable to attach to %s: %v", cmp.Or(h.HostName, h.Name), err)
 		}
 		l.Processes = append(l.Processes, processesOf(h, secret.Without(h.Secrets, processes), true)...)
 	}

@@ -108,7 +108,7 @@ func runReal(c *cobra.Command, x *realrun.Replay) (l realLine, _ error) {
 		return l, internal(err)
 	}
 	for _, w := range r.Warnings {
-		sayNow(c, "warning: "+w.Message)
+		sayNow(c, "warning: "+w.Message+" ("+string(w.Kind)+")")
 	}
 	l = realLine{Type: "real", Runs: r.Runs, Reproduced: r.Shown, Signature: r.Finding.Signature}
 	verb, runs := "reproduced", count(r.Runs, "run")+" on real processes"

@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/properties/external"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -89,7 +88,7 @@ func warnOfSettings(all ...history.Warning) {
 		}
 		warnedOfSettings = append(warnedOfSettings, w)
 		if invoked.Has&settings.Regression == 0 && os.Getenv(worker.Env) == "" {
-			printable.Fprintf(os.Stderr, "zoobreak: warning: %s\n", w.Message)
+			warnNow(os.Stderr, w.Kind, "%s", w.Message)
 		}
 	}
 }

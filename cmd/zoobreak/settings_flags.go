@@ -6,12 +6,14 @@ import (
 	"io"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/scenarios"
 )
 
 // settingFlags collects the settings of a command line.
@@ -92,7 +94,20 @@ func (f *settingFlags) request(c *cobra.Command) settings.Request {
 		_, known := settings.Find(e.Name)
 		return known && !slices.Contains(f.names, e.Name)
 	})
-	return settings.Request{Entries: variables}.With(settings.Regression.If(c.Flags().Changed("plans")), f.entries...)
+	r := settings.Request{Entries: variables}.With(settings.Regression.If(c.Flags().Changed("plans")), f.entries...)
+	if flag := c.Flags().Lookup("framework"); flag != nil && flag.Value.String() == "junit" {
+		r.From = settings.JUnit
+	}
+	for _, e := range variables {
+		if e.Name != "seeds" || !r.From.Forgives(e) {
+			continue
+		}
+		_, noCount := strconv.ParseUint(e.Value, 10, 64)
+		if _, err := scenarios.ParseSeeds(e.Value); err != nil && noCount != nil { // the table cannot parse seeds
+			r = r.Ignore(e, err.Error())
+		}
+	}
+	return r
 }
 
 // commonFlags are the ten of hunt that most people need.

@@ -3,8 +3,6 @@
 package main
 
 import (
-	"cmp"
-	"strings"
 	"testing"
 	"time"
 
@@ -15,14 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
-
-// SampleOf returns a valid value of a setting, other than its default.
-func SampleOf(row settings.Row) string {
-	byName := map[string]string{"with": "moves", "without": "expire", "strategy": "dense"}
-	byForm := map[string]string{"": "true", "time": "17s", "number": "5", "seeds": "5", "date": "2030-01-02"}
-	first, _, _ := strings.Cut(row.Form(), "|")
-	return cmp.Or(byName[row.Name], byForm[row.Form()], first)
-}
 
 func TestSettingsDecideWhatCanBeResumedAndMerged(t *testing.T) {
 	t.Setenv(programEnv, "")
@@ -42,7 +32,7 @@ func TestSettingsDecideWhatCanBeResumedAndMerged(t *testing.T) {
 	}
 	usualJournal, usualShard := keys()
 	for _, row := range settings.Rows {
-		journal, shard := keys(settings.Entry{Name: row.Name, Value: SampleOf(row), Source: settings.Variable})
+		journal, shard := keys(settings.Entry{Name: row.Name, Value: row.Sample(), Source: settings.Variable})
 		_, err := campaign.Merge(usualShard, shard)
 		matters := row.Affects&settings.Runs != 0
 		assert.Equal(t, matters, journal != usualJournal, row.Name)

@@ -16,7 +16,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	command "github.com/zoobreak/zoobreak/cmd/zoobreak"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
@@ -67,7 +66,7 @@ func TestEverySettingInEveryFrontEnd(t *testing.T) {
 	if os.Getenv("ZOOBREAK_PLAN") == "none" {
 		for _, row := range settings.Rows {
 			t.Run(row.Name, func(t *testing.T) {
-				zootest.Hunt(t, zootest.World{}, func(*zootest.Process) {}, zootest.Setting(row.Name, command.SampleOf(row)))
+				zootest.Hunt(t, zootest.World{}, func(*zootest.Process) {}, zootest.Setting(row.Name, row.Sample()))
 			})
 		}
 		return
@@ -91,7 +90,7 @@ func TestEverySettingInEveryFrontEnd(t *testing.T) {
 				continue
 			}
 			want, err := settings.Request{}.With(settings.Everything,
-				settings.Entry{Name: row.Name, Value: command.SampleOf(row), Source: settings.Flag}).Resolve(settings.Settings{})
+				settings.Entry{Name: row.Name, Value: row.Sample(), Source: settings.Flag}).Resolve(settings.Settings{})
 			require.NoError(t, err)
 			require.Len(t, want.Texts(), 1)
 			for _, own := range []string{"clients", "verbose"} { // a front end or its script sets these
@@ -107,7 +106,7 @@ func TestEverySettingInEveryFrontEnd(t *testing.T) {
 func resultsOfFrontEnd(t *testing.T, script string) []string {
 	files := maps.Clone(frontEndFiles)
 	for _, row := range settings.Rows {
-		files["settings"] += row.Name + " " + command.SampleOf(row) + "\n"
+		files["settings"] += row.Name + " " + row.Sample() + "\n"
 	}
 	dir, _ := programsIn(t, files)
 	packages, err := filepath.Abs("packages")
@@ -141,4 +140,15 @@ func TestAnUnchangedProgramIsNotFixedByOtherSettings(t *testing.T) {
 	assert.Contains(t, run("plans", "zoobreak-plans/t", "--time-limit=5s", "--accept", r["signature"].(string)).out, "1 expected, 0 fixed")
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "slow.sh"), []byte("echo zoobreak: always ok true; sleep 9"), 0o666))
 	assert.Contains(t, run("plans", "zoobreak-plans/t", "--time-limit=5s", "--strict").out, "1 fixed")
+}
+
+func TestWarningsOfVariablesAndFrameworksHaveKinds(t *testing.T) {
+	slowtest.EndToEnd(t)
+	const hunt = "ZOOBREAK_SEEDS=nightly " + asTest + "--settings-from=test --seeds=3 '--warn=test-differs=a = b' "
+	results := resultsOfFrontEnd(t, hunt+"-- true;"+hunt+"--accept=test-differs -- true;"+hunt+"--framework=junit -- true")
+	for _, want := range []string{`"seeds":"1..3"`, "ZOOBREAK_SEEDS is ignored", `"kind":"test-differs","subject":"a = b"`} {
+		assert.Contains(t, results[0], want)
+	}
+	assert.NotContains(t, results[1], "a = b")
+	assert.Contains(t, results[2], `"verdict":"error"`)
 }

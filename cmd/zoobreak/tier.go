@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/internal/cli/self"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/exact/overlay"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -72,7 +72,7 @@ func fallBack(t tier, err error) error {
 	if t == tierB {
 		return usage("--tier B: %v", err)
 	}
-	printable.Fprintf(os.Stderr, "zoobreak: warning: running on the stock Go runtime, where a replay may differ: %v\n", err)
+	warnNow(os.Stderr, warnings.ToolchainLimit, "running on the stock Go runtime, where a replay may differ: %v", err)
 	return nil
 }
 

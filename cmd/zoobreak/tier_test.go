@@ -16,7 +16,8 @@ func TestTierBIsNotGivenUpSilently(t *testing.T) {
 	t.Setenv("ZOOBREAK_TIER", "")
 	r := zoobreak(t, "run", "lock-calm", "--seed", "1")
 	require.Equal(t, 0, r.code, r.err)
-	require.Equal(t, "zoobreak: warning: running on the stock Go runtime, where a replay may differ: "+why+"\n", r.err)
+	require.Equal(t, "zoobreak: warning: running on the stock Go runtime, where a replay may differ: "+why+
+		"\n  Kind:     toolchain-limit (weakens the test)\n", r.err)
 	require.Contains(t, r.out, "stock Go runtime")
 	r = zoobreak(t, "run", "lock-calm", "--seed", "1", "--tier", "B")
 	require.Equal(t, 64, r.code)

@@ -57,6 +57,7 @@ const RequestEnv = "ZOOBREAK_REQUEST"
 
 // Request is what a front end has collected.
 type Request struct {
+	From    FrontEnd
 	Entries []Entry
 	Has     Needs
 	Lacks   Needs // whatever Has says
@@ -78,7 +79,7 @@ func (r Request) Resolve(base Settings) (Resolved, error) {
 	}
 	for _, row := range Rows {
 		for _, e := range r.entriesOf(row) {
-			taken, err := x.take(row, e)
+			taken, err := x.take(row, e, r.From)
 			if err != nil {
 				return x, err
 			}
@@ -118,10 +119,10 @@ func (r Request) entriesOf(row Row) (all []Entry) {
 }
 
 // take sets a value if it applies to the test.
-func (x *Resolved) take(row Row, e Entry) (bool, error) {
+func (x *Resolved) take(row Row, e Entry, from FrontEnd) (bool, error) {
 	alone := row.field(new(Settings))
 	switch err := alone.set(e.Value); {
-	case err != nil && row.forgiving && e.Source.IsShared():
+	case err != nil && from.Forgives(e):
 		x.Warnings = append(x.Warnings, e.Ignored(err.Error()))
 		return false, nil
 	case err != nil:
@@ -178,7 +179,7 @@ func (r Request) Fit(build func(Request) error) error {
 			continue
 		}
 		if err := build(fitting.With(0, e)); err != nil {
-			fitting.warnings = append(fitting.warnings, e.Ignored("it does not fit this test: "+err.Error()))
+			fitting = fitting.Ignore(e, "it does not fit this test: "+err.Error())
 		} else {
 			fitting = fitting.With(0, e)
 		}

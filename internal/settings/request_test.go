@@ -33,6 +33,7 @@ func TestEachFieldHasOneRow(t *testing.T) {
 		require.NotNil(t, r.parsed(""), "the default of %s", r.Name)
 		require.True(t, r.covers("", ""), r.Name)
 		require.Empty(t, r.Text(s), r.Name)
+		require.NoError(t, r.field(new(Settings)).set(r.Sample()), "give the row %s a sample", r.Name)
 	}
 }
 
@@ -78,7 +79,31 @@ func TestAVariableThatContradictsOneTestIsLeftOut(t *testing.T) {
 	require.True(t, x.Strict)
 	require.Contains(t, x.Warnings[0].Message, "too short")
 	require.EqualError(t, strict.With(0, entry(Flag, "duration=1s")).Fit(build), "too short")
-	require.ErrorContains(t, strict.With(0, entry(Variable, "duration=1")).Fit(build), "with a unit")
+	require.ErrorContains(t, strict.With(0, entry(Option, "duration=1")).Fit(build), "with a unit")
+}
+
+func TestAnInvalidValueIsIgnoredWhereReleasesIgnoredIt(t *testing.T) {
+	for _, c := range []struct {
+		from    FrontEnd
+		entry   Entry
+		ignored bool
+	}{
+		{Command, entry(Variable, "workers=auto"), true},
+		{Command, entry(Variable, "thorough=very"), false},
+		{Command, entry(Option, "duration=60"), false},
+		{GoTest, entry(Variable, "duration=60"), true},
+		{GoTest, entry(Variable, "workers=auto"), false},
+		{JUnit, entry(Option, "duration=60"), true},
+		{JUnit, entry(Option, "workers=auto"), false},
+		{JUnit, entry(Test, "duration=60"), false},
+	} {
+		x, err := Request{From: c.from}.With(Everything, entry(File, "workers=2"), c.entry).Resolve(Settings{})
+		require.Equal(t, c.ignored, err == nil, c)
+		if c.ignored {
+			assert.Equal(t, map[string]string{"workers": "2"}, x.Texts())
+			assert.Contains(t, x.Warnings[0].Message, c.entry.Name+" is ignored: it must be")
+		}
+	}
 }
 
 func TestAMisspelledVariableGetsTheNearestName(t *testing.T) {

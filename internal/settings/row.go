@@ -1,8 +1,11 @@
 package settings
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 )
 
 // Row describes one setting.
@@ -18,9 +21,9 @@ type Row struct {
 	// NotInFiles is the reason why a scenario file cannot have the setting.
 	NotInFiles string
 
-	field     func(*Settings) value
-	needsOf   func(text string) Needs // what one value needs beyond Needs
-	forgiving bool                    // an invalid variable only gets a warning
+	field   func(*Settings) value
+	needsOf func(text string) Needs // what one value needs beyond Needs
+	sample  string                  // for Sample, if the form and the limits do not give a valid value
 }
 
 // Effects say what depends on a setting.
@@ -52,6 +55,31 @@ func (r Row) Key() string { return strings.ReplaceAll(r.Name, "-", "_") }
 
 // Form names what a value is, such as "time". It is empty for a switch.
 func (r Row) Form() string { return r.field(new(Settings)).form() }
+
+// Sample returns a valid value, with which tests take the row through every front end.
+func (r Row) Sample() string {
+	if r.sample != "" {
+		return r.sample
+	}
+	switch v := r.field(new(Settings)).(type) {
+	case toggle:
+		return "true"
+	case choice:
+		return v.on
+	case span:
+		return within(17*time.Second, v.least, v.most).String()
+	case number:
+		return strconv.Itoa(within(5, v.least, v.most))
+	case count, seeds:
+		return "5"
+	case date:
+		return "2030-01-02"
+	}
+	return r.Form()
+}
+
+// within returns the value nearest to x between two limits. If most is 0, there is no upper one.
+func within[T int | time.Duration](x, least, most T) T { return max(least, min(x, cmp.Or(most, x))) }
 
 // IsSwitch reports whether the name alone turns the setting on.
 func (r Row) IsSwitch() bool { return r.Form() == "" }

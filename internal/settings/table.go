@@ -79,7 +79,7 @@ var Rows = []Row{
 		field: func(s *Settings) value { return date{&s.Date} },
 	},
 	{
-		Name: "with", Help: "add modes of faults, such as thorough, kills, pauses or threads",
+		Name: "with", Help: "add modes of faults, such as thorough, kills, pauses or threads", sample: "moves",
 		Affects: Draws, MoreIsHarsher: true, Needs: OwnTest, needsOf: needsOfMode,
 		field: func(s *Settings) value { return names{&s.With, CheckMode} },
 	},
@@ -89,7 +89,7 @@ var Rows = []Row{
 		field: func(s *Settings) value { return toggle{&s.thorough} },
 	},
 	{
-		Name: "without", Help: "leave out kinds of fault, such as expire",
+		Name: "without", Help: "leave out kinds of fault, such as expire", sample: "expire",
 		Affects: Draws, Needs: OwnTest,
 		field: func(s *Settings) value { return names{&s.Without, checkKind} },
 	},
@@ -146,8 +146,8 @@ var Rows = []Row{
 	},
 	{
 		Name: "strategy", Help: "swarm, uniform, priorities, dense, aftershocks, crashes, branches, guided or portfolio; several with commas", Default: "swarm",
-		Affects: Hunt,
-		field:   func(s *Settings) value { return text{&s.Strategy, "names"} },
+		Affects: Hunt, sample: "dense",
+		field: func(s *Settings) value { return text{&s.Strategy, "names"} },
 	},
 	{
 		Name: "workers", Help: "how many runs happen at once (one for each processor)",
@@ -166,8 +166,8 @@ var Rows = []Row{
 	},
 	{
 		Name: "no-neighbors", Help: "run only the exact saved plans, and no plans near them",
-		Affects: Hunt, forgiving: true,
-		field: func(s *Settings) value { return toggle{&s.NoNeighbors} },
+		Affects: Hunt,
+		field:   func(s *Settings) value { return toggle{&s.NoNeighbors} },
 	},
 	{
 		Name: "packages", Help: "the installed Java or Python packages under test",

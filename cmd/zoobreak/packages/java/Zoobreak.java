@@ -492,6 +492,9 @@ public final class Zoobreak {
         /** Adds flags that a replay of one plan leaves out. */
         void searchFlags(String... words) { Collections.addAll(searchFlags, words); }
 
+        /** Adds a warning to the result, unless the test accepts it. */
+        void warn(String kind, String text) { flags.add("--warn=" + kind + "=" + text); }
+
         void nameCase(String folder) { name = name.withCase(folder); }
 
         /** Gives the program a value that may be a secret. zoobreak stores a program's arguments, but not such a variable. */
@@ -524,7 +527,8 @@ public final class Zoobreak {
             Collections.addAll(command, "--plans=" + name.plans(), "--out=" + name.out());
             command.add("--replay-command=" + replayCommand(build).replace("{plan}", planFromStart(plan, build)));
             for (Path former : name.formerFolders()) {
-                Build.warn("the plans in " + build.shown(former) + " still run, but this test now keeps its plans in " + build.shown(name.plans()));
+                warn("input-suspect",
+                    "the plans in " + build.shown(former) + " still run, but this test now keeps its plans in " + build.shown(name.plans()));
                 command.add("--plans=" + former);
             }
             addSettings(command, plan);
@@ -563,10 +567,25 @@ public final class Zoobreak {
             Optional.ofNullable(seeds).ifPresent(command::add);
             command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElse(searchFlags));
             command.addAll(options.forwarded());
+            command.addAll(overridingFlags(plan.isPresent() ? Collections.emptyList() : searchFlags));
             if (options.isOn("real")) {
                 command.add("--real");
                 Stream.of("runs", "debug").forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
             }
+        }
+
+        /** Returns the flags of the test that beat the options of the build: the extent of its search, and two switches that it has turned on. */
+        private List<String> overridingFlags(List<String> search) {
+            List<String> again = new ArrayList<>();
+            for (int i = 0; i < search.size(); i++) {
+                String flag = search.get(i).matches("--(seeds|for)") && i + 1 < search.size() ? search.get(i) + "=" + search.get(i + 1) : search.get(i);
+                if (flag.matches("--(seeds|for)=.*")) {
+                    again.add("--set=" + flag.substring(2));
+                }
+            }
+            Stream.of("no-faults", "keep-going").filter(flag -> flags.contains("--" + flag) || search.contains("--" + flag))
+                .forEach(flag -> again.add("--set=" + flag));
+            return again;
         }
 
         /** A plan's path may begin in the working directory, in the module, or where the build was started. */
@@ -869,7 +888,7 @@ public final class Zoobreak {
         }
 
         private static void warn(Path folder, Build build) {
-            Build.warn("no test runs the plans in " + build.shown(folder) + "; give the folder its test's new name, or delete it");
+            Build.warn("plan-untested", "no test runs the plans in " + build.shown(folder) + "; give the folder its test's new name, or delete it");
         }
 
         static List<Path> ofMissingTests(Path module, ClassLoader loader) {
@@ -991,7 +1010,8 @@ public final class Zoobreak {
         /** Reports whether this JVM's standard streams belong to the build tool, which talks to its fork over them. */
         static boolean ownsStreams() { return Gradle.runsThis() || Maven.runsThis(); }
 
-        static void warn(String text) { print("warning: " + text); }
+        /** Prints a warning about the build, with a kind that zoobreak explains. One about a single test goes through its HuntCommand. */
+        static void warn(String kind, String text) { print("warning: " + text + " (" + kind + ")"); }
 
         /** Gradle hides System.out and the messages of exceptions, but shows the real standard error of its workers. */
         static void print(String text) {
@@ -1209,7 +1229,8 @@ public final class Zoobreak {
                 // The build cache has a result under the inputs from before that change, which a new checkout has again.
                 if ((!changed || usesBuildCache()) && !warnedOfCache) {
                     warnedOfCache = true;
-                    warn("Gradle may reuse this result for other plans or seeds; add doNotTrackState(\"zoobreak\") to the task " + task);
+                    warn("toolchain-limit",
+                        "Gradle may reuse this result for other plans or seeds; add doNotTrackState(\"zoobreak\") to the task " + task);
                 }
             }
         }
@@ -1370,7 +1391,7 @@ public final class Zoobreak {
                 Object runtime = Class.forName("java.lang.management.ManagementFactory").getMethod("getRuntimeMXBean").invoke(null);
                 return (List<?>) Class.forName("java.lang.management.RuntimeMXBean").getMethod("getInputArguments").invoke(runtime);
             } catch (ReflectiveOperationException e) {
-                Build.warn("this JVM lacks the module java.management, so its options do not reach the program");
+                Build.warn("toolchain-limit", "this JVM lacks the module java.management, so its options do not reach the program");
                 return Collections.emptyList();
             }
         }

@@ -20,7 +20,8 @@ def test_properties_that_no_test_has_are_named(project):
     project.write("test_b.py", always("unmarked") + "def test_plain(): pass")
     plugin, shadowed, unmarked = warnings_of(project)
     assert "of_a_plugin (shared.py:4)" in plugin and "twice (test_a.py:4)" in shadowed
-    assert unmarked.startswith("nothing checks the property unmarked: no test of ") and unmarked.endswith("test_b.py is marked zoobreak")
+    assert unmarked.startswith("nothing checks the property unmarked: no test of ")
+    assert unmarked.endswith("test_b.py is marked zoobreak (property-untested)")
     assert warnings_of(project, "test_b.py::test_plain") == []
 
 

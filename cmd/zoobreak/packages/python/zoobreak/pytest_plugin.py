@@ -144,7 +144,10 @@ def pytest_collection_finish(session: pytest.Session) -> None:
                 node.own_markers[:] = [marker for marker in node.own_markers if marker.name != "skipif"]
     items = config.stash[COLLECTED]
     whole_files = not any("::" in argument for argument in config.args) and not config.getoption("lf", False)
-    show_doubts(config, [*idle_properties(items, whole_files), *orphaned_plans(items, whole_files)])
+    show_doubts(config, [
+        *(f"{text} (property-untested)" for text in idle_properties(items, whole_files)),
+        *(f"{text} (plan-untested)" for text in orphaned_plans(items, whole_files)),
+    ])
 
 
 def skip_as_unittest(item: pytest.Item) -> None:
@@ -227,13 +230,11 @@ def hunt_item(item: pytest.Item, options: Options) -> Result:
         *["--verbose"] * (config.getoption("verbose", 0) > 0),
         *repeated("--checker", checker_of(item, options)),
         *options.hunt_flags(),
+        *repeated("--warn=property-untested", left_out(item)),
     ]
     if options.scenario is None:
-        result = hunt_clients(item, options, flags)
-    else:
-        result = hunt([*flags, "--", os.path.relpath(scenario_of(item, options), cwd)], cwd, options.values(), partial(show_progress, item))
-    result.setdefault("warnings", []).extend(left_out(item))
-    return result
+        return hunt_clients(item, options, flags)
+    return hunt([*flags, "--", os.path.relpath(scenario_of(item, options), cwd)], cwd, options.values(), partial(show_progress, item))
 
 
 def hunt_clients(item: pytest.Item, options: Options, flags: list[str]) -> Result:
@@ -242,11 +243,9 @@ def hunt_clients(item: pytest.Item, options: Options, flags: list[str]) -> Resul
     flags = [*flags, *repeated("--env", passed_on), *options.program_flags(), *["--finish=false"] * (not must_finish(item))]
     if options.servers is not None:
         flags.append("--servers=" + os.path.relpath(scenario_file(item, options.servers), item.config.invocation_params.dir))
-    result = hunt([*flags, "--", *inner_pytest(item)], item.config.invocation_params.dir, env, partial(show_progress, item))
-    warnings = result.setdefault("warnings", [])
     if not options.ensemble and properties_of(item):
-        warnings.append(f"{item.name} has ensemble=False, so there is no tree, and its properties are not checked")
-    return result
+        flags.append(f"--warn=property-untested={item.name} has ensemble=False, so there is no tree, and its properties are not checked")
+    return hunt([*flags, "--", *inner_pytest(item)], item.config.invocation_params.dir, env, partial(show_progress, item))
 
 
 def checker_of(item: pytest.Item, options: Options) -> list[str]:

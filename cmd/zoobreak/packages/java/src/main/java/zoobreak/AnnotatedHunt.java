@@ -41,17 +41,18 @@ final class AnnotatedHunt {
         if (!properties.isEmpty()) {
             addChecker(hunt, test.jvm());
         }
-        UnusedProperties.warnOfThoseNear(test.nesting, properties);
-        warnOfMissingParameters(properties, handover);
+        UnusedProperties.warnOfThoseNear(hunt, test.nesting, properties);
+        warnOfMissingParameters(hunt, properties, handover);
         addFaults(hunt);
         addSettings(hunt);
         test.execute(hunt, options.flags());
     }
 
-    private void warnOfMissingParameters(Collection<Property> properties, Handover handover) {
+    private void warnOfMissingParameters(HuntCommand hunt, Collection<Property> properties, Handover handover) {
         if (properties.stream().anyMatch(property -> !Modifier.isStatic(property.method.getModifiers()))) {
             test.nesting.stream().flatMap(type -> CaseArguments.fields(type).stream()).filter(field -> !handover.hasCopy(CaseArguments.key(field)))
-                .forEach(field -> Build.warn("the field " + field.getName() + " is null in properties; make its value serializable, or a record"));
+                .forEach(field -> hunt.warn("test-differs",
+                    "the field " + field.getName() + " is null in properties; make its value serializable, or a record"));
         }
     }
 

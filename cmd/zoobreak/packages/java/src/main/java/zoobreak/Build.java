@@ -81,7 +81,8 @@ class Build {
     /** Reports whether this JVM's standard streams belong to the build tool, which talks to its fork over them. */
     static boolean ownsStreams() { return Gradle.runsThis() || Maven.runsThis(); }
 
-    static void warn(String text) { print("warning: " + text); }
+    /** Prints a warning about the build, with a kind that zoobreak explains. One about a single test goes through its HuntCommand. */
+    static void warn(String kind, String text) { print("warning: " + text + " (" + kind + ")"); }
 
     /** Gradle hides System.out and the messages of exceptions, but shows the real standard error of its workers. */
     static void print(String text) {

@@ -69,7 +69,8 @@ final class Gradle extends Build {
             // The build cache has a result under the inputs from before that change, which a new checkout has again.
             if ((!changed || usesBuildCache()) && !warnedOfCache) {
                 warnedOfCache = true;
-                warn("Gradle may reuse this result for other plans or seeds; add doNotTrackState(\"zoobreak\") to the task " + task);
+                warn("toolchain-limit",
+                    "Gradle may reuse this result for other plans or seeds; add doNotTrackState(\"zoobreak\") to the task " + task);
             }
         }
     }

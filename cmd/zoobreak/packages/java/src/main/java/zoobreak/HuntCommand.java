@@ -49,6 +49,9 @@ final class HuntCommand {
     /** Adds flags that a replay of one plan leaves out. */
     void searchFlags(String... words) { Collections.addAll(searchFlags, words); }
 
+    /** Adds a warning to the result, unless the test accepts it. */
+    void warn(String kind, String text) { flags.add("--warn=" + kind + "=" + text); }
+
     void nameCase(String folder) { name = name.withCase(folder); }
 
     /** Gives the program a value that may be a secret. zoobreak stores a program's arguments, but not such a variable. */
@@ -81,7 +84,8 @@ final class HuntCommand {
         Collections.addAll(command, "--plans=" + name.plans(), "--out=" + name.out());
         command.add("--replay-command=" + replayCommand(build).replace("{plan}", planFromStart(plan, build)));
         for (Path former : name.formerFolders()) {
-            Build.warn("the plans in " + build.shown(former) + " still run, but this test now keeps its plans in " + build.shown(name.plans()));
+            warn("input-suspect",
+                "the plans in " + build.shown(former) + " still run, but this test now keeps its plans in " + build.shown(name.plans()));
             command.add("--plans=" + former);
         }
         addSettings(command, plan);
@@ -120,10 +124,25 @@ final class HuntCommand {
         Optional.ofNullable(seeds).ifPresent(command::add);
         command.addAll(plan.map(file -> Collections.singletonList("--plan=" + file)).orElse(searchFlags));
         command.addAll(options.forwarded());
+        command.addAll(overridingFlags(plan.isPresent() ? Collections.emptyList() : searchFlags));
         if (options.isOn("real")) {
             command.add("--real");
             Stream.of("runs", "debug").forEach(option -> options.get(option).ifPresent(value -> command.add("--" + option + "=" + value)));
         }
+    }
+
+    /** Returns the flags of the test that beat the options of the build: the extent of its search, and two switches that it has turned on. */
+    private List<String> overridingFlags(List<String> search) {
+        List<String> again = new ArrayList<>();
+        for (int i = 0; i < search.size(); i++) {
+            String flag = search.get(i).matches("--(seeds|for)") && i + 1 < search.size() ? search.get(i) + "=" + search.get(i + 1) : search.get(i);
+            if (flag.matches("--(seeds|for)=.*")) {
+                again.add("--set=" + flag.substring(2));
+            }
+        }
+        Stream.of("no-faults", "keep-going").filter(flag -> flags.contains("--" + flag) || search.contains("--" + flag))
+            .forEach(flag -> again.add("--set=" + flag));
+        return again;
     }
 
     /** A plan's path may begin in the working directory, in the module, or where the build was started. */

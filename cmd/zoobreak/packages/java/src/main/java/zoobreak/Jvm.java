@@ -118,7 +118,7 @@ final class Jvm {
             Object runtime = Class.forName("java.lang.management.ManagementFactory").getMethod("getRuntimeMXBean").invoke(null);
             return (List<?>) Class.forName("java.lang.management.RuntimeMXBean").getMethod("getInputArguments").invoke(runtime);
         } catch (ReflectiveOperationException e) {
-            Build.warn("this JVM lacks the module java.management, so its options do not reach the program");
+            Build.warn("toolchain-limit", "this JVM lacks the module java.management, so its options do not reach the program");
             return Collections.emptyList();
         }
     }

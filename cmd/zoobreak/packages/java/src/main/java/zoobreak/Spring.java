@@ -72,7 +72,8 @@ final class Spring {
     }
 
     private static void warn(ExtensionContext context, String remedy) {
-        Build.warn("Spring also runs the application of " + context.getRequiredTestClass().getSimpleName() + " outside the simulator; " + remedy);
+        Build.warn("test-differs",
+            "Spring also runs the application of " + context.getRequiredTestClass().getSimpleName() + " outside the simulator; " + remedy);
     }
 
     /** Implements one of Spring's interfaces. It has no listeners, and each bean that a parameter asks for is null. */

@@ -33,7 +33,7 @@ final class UnusedPlans {
     }
 
     private static void warn(Path folder, Build build) {
-        Build.warn("no test runs the plans in " + build.shown(folder) + "; give the folder its test's new name, or delete it");
+        Build.warn("plan-untested", "no test runs the plans in " + build.shown(folder) + "; give the folder its test's new name, or delete it");
     }
 
     static List<Path> ofMissingTests(Path module, ClassLoader loader) {

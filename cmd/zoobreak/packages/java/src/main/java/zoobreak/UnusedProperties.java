@@ -35,7 +35,7 @@ final class UnusedProperties {
     private UnusedProperties() {}
 
     /** Warns of properties that stand near a hunt and are not its own: overridden ones, and those of static classes or of a Kotlin file. */
-    static void warnOfThoseNear(List<Class<?>> nesting, Collection<Property> judged) {
+    static void warnOfThoseNear(HuntCommand hunt, List<Class<?>> nesting, Collection<Property> judged) {
         Set<Class<?>> own = nesting.stream().flatMap(TestName::hierarchy).collect(Collectors.toCollection(LinkedHashSet::new));
         Set<Class<?>> near = new LinkedHashSet<>(own);
         for (Class<?> type : nesting) {
@@ -47,7 +47,8 @@ final class UnusedProperties {
         near.stream().flatMap(type -> Stream.of(type.getDeclaredMethods()))
             .filter(method -> method.isAnnotationPresent(Always.class) || method.isAnnotationPresent(Eventually.class))
             .filter(method -> judged.stream().noneMatch(property -> property.method.getName().equals(method.getName())))
-            .forEach(method -> Build.warn("this hunt does not check " + method.getDeclaringClass().getSimpleName() + "." + method.getName()
+            .forEach(method -> hunt.warn("property-untested",
+                "this hunt does not check " + method.getDeclaringClass().getSimpleName() + "." + method.getName()
                 + "; a property must be a method of the test's class, and an override needs the annotation too"));
     }
 

@@ -90,6 +90,13 @@ class HuntTest {
     }
 
     @Test
+    void seedsAmongTheHuntFlagsBeatThoseOfTheBuild() throws Exception {
+        System.setProperty("zoobreak.seeds", "5..9");
+        Zoobreak.hunt(Paths.get("a.yaml")).huntFlags("--seeds", "7..7").run();
+        assertEquals(Arrays.asList("--set=seeds=5..9", "--set=seeds=7..7"), flags("--set=seeds"));
+    }
+
+    @Test
     void aRealRunThatShowsNothingIsSkipped() throws IOException {
         System.setProperty("zoobreak.real", "");
         System.setProperty("zoobreak.debug", "2");
