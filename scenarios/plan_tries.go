@@ -152,6 +152,7 @@ func (s *Scenario) hasLeaderPattern() bool {
 // observing says what the run of a plan observes.
 func (s *Scenario) observing(p *Plan, o observer) runner.Observing {
 	observing := runner.Observing{Report: o.Report, Unguarded: o.Fully && s.aimsAtRequests(p), WarmUp: o.Fully && s.mayBranchWarm(p)}
+	observing.Writes = o.Fully && s.losesReplies()
 	if o.Fully && s.aimsTriggers(p) {
 		observing.Triggers, observing.ServersFrom = aim.Triggers(p.Servers, p.GuestServers, len(s.Roles) > 0), s.Faults.From
 	}

@@ -109,7 +109,7 @@ func TestWhatAProgramDoesWrong(t *testing.T) {
 	}{
 		{`echo zoobreak: acquiring; echo oops >&2; exit 3`, "rule process-crash [bug]: at 0.500000s client A ends with exit code 3: oops", 1},
 		{`trap '' TERM; sleep 1000`, "rule process-hang", 1},
-		{`bash -c 'echo ruok >/dev/tcp/127.0.0.1/2181'`, "connect string in the environment variable ZOOKEEPER", 2},
+		{`bash -c 'exec 3<>/dev/tcp/127.0.0.1/2181; echo ruok >&3; echo zoobreak: fail $(cat <&3)'`, "declares a failure: imok", 1},
 		{`echo zoobreak: aquired`, `"aquired" is no declaration`, 1},
 		{`unshare -m true`, "was refused the system call unshare", 2},
 		{`sleep 1000`, "VACUOUS", 2},

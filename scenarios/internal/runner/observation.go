@@ -11,8 +11,10 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/scenarios/internal/aim"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -25,9 +27,16 @@ type Observing struct {
 	Unguarded bool
 	// WarmUp measures when the clients have warmed up.
 	WarmUp bool
+	// Writes finds those of an existing test whose replies can be lost.
+	Writes bool
 	// Triggers are counted, those of a server from ServersFrom on.
 	Triggers    []aim.Trigger
 	ServersFrom time.Duration
+}
+
+// watchesWrites reports whether the run reads the stacks of an existing test from its start, which rules out a snapshot.
+func (o Options) watchesWrites(p *resolved.Plan) bool {
+	return o.Observing.Writes || slices.ContainsFunc(p.Faults, lostreply.IsFault)
 }
 
 func (w *world) countsTriggers() bool { return len(w.options.Observing.Triggers) > 0 }
@@ -56,6 +65,9 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 		o.Classes = w.requests.Classes.Summaries(w.sim.ArmedAt())
 		o.Timetable = w.requests.Timetable(w.sim.ArmedAt())
 		o.Warm, o.StartOnly = w.warmAt, o.Timetable.Before(w.warmAt)
+	}
+	if w.options.Observing.Writes {
+		o.WatchedWrites, o.Writes = true, w.deployment.WriteTargets()
 	}
 	if w.gate != nil && w.options.Observing.Unguarded {
 		o.Unguarded = w.gate.Unguarded()
