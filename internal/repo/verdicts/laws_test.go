@@ -25,7 +25,7 @@ var traces = map[Kind]trace{
 	Abort:      {`signal 6|exit code 134|before the test has ended`, failureRules},
 	Invariant:  {`the forbidden node exists`, `always|allowed`},
 	TwoHolders: {`/fallback|ME-belief`, `ME-belief|one-holder|overlaps? of lock holders`},
-	Hang:       {`process-hang|program-stuck|has not returned|is still running`, `process-hang|program-stuck`},
+	Hang:       {`process-hang|program-stuck|has not returned|is still running|is blocked`, `process-hang|program-stuck`},
 	Condition:  {`eventually: done|"done" (is|does|was)`, `eventually`},
 }
 

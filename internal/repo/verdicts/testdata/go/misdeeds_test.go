@@ -13,8 +13,15 @@ import (
 
 var truthDir = os.Getenv("PUPPET_TRUTH")
 
+// lives counts the starts of each client. A puppet that has a successor was killed. It runs again only after the run, so that
+// its goroutines can be freed, and nothing that it does then would have happened in production.
+type lives [8]atomic.Int32
+
 // report uses raw calls, because package os is simulated in tier B.
-func report(event string) {
+func (c *puppet) report(event string) {
+	if zootest.Shared[lives](c.p)[c.p.Index()].Load() != c.life {
+		return
+	}
 	name := []byte(truthDir + "/" + event + "\x00")
 	fd, _, _ := syscall.RawSyscall(syscall.SYS_OPEN, uintptr(unsafe.Pointer(&name[0])), syscall.O_RDONLY, 0)
 	syscall.RawSyscall(syscall.SYS_CLOSE, fd, 0, 0)
@@ -38,10 +45,10 @@ func (c *puppet) reach(moment string, now bool) {
 	}
 	c.reached[moment] = true
 	mark := verdicts.Mark(moment, c.p.Index(), int((c.p.Seed().Uint64()+uint64(c.p.Elapsed()))%verdicts.Stamps))
-	report(mark)
+	c.report(mark)
 	for _, m := range c.Misdeeds {
 		if m.Mark == mark {
-			report(m.Kind.Began())
+			c.report(m.Kind.Began())
 			c.commit(m.Kind)
 		}
 	}
@@ -50,19 +57,19 @@ func (c *puppet) reach(moment string, now bool) {
 func (c *puppet) commit(k verdicts.Kind) {
 	switch k {
 	case verdicts.Assertion:
-		report(k.Done())
+		c.report(k.Done())
 		c.t.Error("the total is wrong")
 	case verdicts.Crash:
-		report(k.Done())
+		c.report(k.Done())
 		panic("the books do not balance")
 	case verdicts.Mistake:
-		report(k.Done())
+		c.report(k.Done())
 		var totals map[string]int
 		totals["a"]++
 	case verdicts.Hang:
 		<-c.p.Context().Done()
 		time.Sleep(8 * time.Second) // it has at least 10 s to return, and a run can end or kill it before that
-		report(k.Done())
+		c.report(k.Done())
 		<-make(chan struct{})
 	case verdicts.Invariant:
 		if c.conn == nil {
@@ -70,7 +77,7 @@ func (c *puppet) commit(k verdicts.Kind) {
 		}
 		defer time.AfterFunc(3*time.Second, c.conn.Close).Stop()
 		if c.create("/forbidden", nil, 0) == nil {
-			report(k.Done())
+			c.report(k.Done())
 		}
 	case verdicts.Condition:
 		c.undoneSince = c.p.Elapsed()
@@ -85,7 +92,7 @@ func (c *puppet) persist() {
 		c.holdsFallback = true
 		c.p.AcquiredAs("/fallback", 7, 0)
 		if lock.holders.Add(1) > 1 && c.p.Running() {
-			report(verdicts.TwoHolders.Done())
+			c.report(verdicts.TwoHolders.Done())
 		}
 	}
 }
@@ -96,6 +103,6 @@ func (c *puppet) desist() {
 		c.p.ReleasedAs("/fallback")
 	}
 	if c.undoneSince > 0 && !c.p.Running() && c.p.Elapsed()-c.undoneSince > 30*time.Second {
-		report(verdicts.Condition.Done())
+		c.report(verdicts.Condition.Done())
 	}
 }

@@ -25,6 +25,7 @@ func TestPuppet(t *testing.T) {
 	}
 	zootest.Hunt(t, world, func(p *zootest.Process) {
 		c := &puppet{Script: s, t: t, p: p, reached: map[string]bool{}, heard: p.Elapsed()}
+		c.life = zootest.Shared[lives](p)[p.Index()].Add(1)
 		c.act()
 	}, options(s)...)
 }
@@ -60,6 +61,7 @@ type puppet struct {
 	t *testing.T
 	p *zootest.Process
 
+	life             int32
 	conn             *zk.Conn
 	opened, heard    time.Duration
 	reached          map[string]bool
@@ -130,7 +132,7 @@ func (c *puppet) failed(err error) {
 		return
 	}
 	c.gaveUp = true
-	report(verdicts.GaveUp)
+	c.report(verdicts.GaveUp)
 	switch c.GivesUp {
 	case verdicts.Reports:
 		c.t.Error(err)
