@@ -26,7 +26,24 @@ type ProvokedCrash struct {
 	After Circumstance `json:"after"`
 	// Main says that the program's main process has ended.
 	Main bool `json:"main,omitempty"`
+	// Part is set for an exception that has ended neither a process nor one of its background threads. After may then be empty.
+	Part ProgramPart `json:"part,omitempty"`
 }
+
+// ProgramPart is the part of a program that an exception has ended, although no exit code shows that.
+type ProgramPart string
+
+// The parts.
+const (
+	MainThread   ProgramPart = "main-thread"
+	ExitHandler  ProgramPart = "exit-handler"
+	Task         ProgramPart = "task" // a runtime or a logger has reported it
+	PeriodicTask ProgramPart = "periodic-task"
+	FutureTask   ProgramPart = "future" // its future has the exception, and the program has not read that
+	Callback     ProgramPart = "callback"
+	CaughtCheck  ProgramPart = "check" // an assertion that the program has caught and printed
+	TestBody     ProgramPart = "test"  // of a process that is killed before it can report that
+)
 
 // Crash says how a thread or a child process ended. The fields mean the same as in history.ProcessFailure.
 type Crash struct {
