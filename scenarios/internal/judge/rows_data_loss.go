@@ -39,14 +39,17 @@ func (j *judge) dataLoss(e *entry) decision {
 	return doubt(e, "the injected loss of ZooKeeper's data")
 }
 
-// recoveryFrom returns when each client that was back by the time of an entry had seen the new tree, and the holds of that time
-// had ended. A holder whose node was lost may delete that of its successor, so holds that overlap those count too.
+// recoveryFrom returns when each client of the old tree that was back by the time of an entry had seen the new one, and the holds
+// of that time had ended. A holder whose node was lost may delete that of its successor, so holds that overlap those count too.
 func (j *judge) recoveryFrom(loss history.FaultSpan, e *entry) clock.Instant {
-	recovered, back := loss.On.At, map[int]bool{0: true}
+	recovered, away := loss.On.At, map[int]bool{}
 	for i := range j.Ops {
-		op := &j.Ops[i]
-		if held.IsHandshake(op) && op.Status == history.OK && op.CallAt >= loss.On.At && op.ReturnAt <= e.at && !back[op.Client] {
-			recovered, back[op.Client] = max(recovered, op.ReturnAt.Add(held.Reaction)), true
+		switch op := &j.Ops[i]; {
+		case !held.IsHandshake(op) || op.Client == 0:
+		case op.CallAt < loss.On.At:
+			away[op.Client] = true
+		case away[op.Client] && op.Status == history.OK && op.ReturnAt <= e.at:
+			recovered, away[op.Client] = max(recovered, op.ReturnAt.Add(held.Reaction)), false
 		}
 	}
 	for _, h := range slices.SortedStableFunc(slices.Values(j.holdsAbout(e)), func(a, b *held.Hold) int { return cmp.Compare(a.At, b.At) }) {

@@ -152,6 +152,7 @@ func TestDataLossCoversOnlyItsOwnTime(t *testing.T) {
 	event := func(second int) uint64 { return s.at(second).fact(history.Fact{Client: 1}) }
 	first, second := event(7), event(8)
 	s.at(10).suffers("redeploy").at(12).sends(1, history.Handshake, "", history.OK)
+	s.at(30).sends(9, history.Handshake, "", history.OK) // a newcomer has nothing to recover from
 	third, fourth := event(30), event(31)
 	ruling := func(rule string, evidence ...uint64) recorded.Ruling {
 		return s.ruling(t, Run{NeedData: []string{"locks"}}, outcome.Finding{Checker: "locks", Rule: rule, Evidence: evidence})
