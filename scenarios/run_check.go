@@ -59,6 +59,9 @@ func (set *CheckerSet) checkHistory(log *history.Log, out *outcome.Outcome) (che
 			c = marked.Checker
 		}
 		if _, isModel := c.(*usermodel.Checker); !complete && !isModel && !slices.Contains(needNoEnd, c.Name()) {
+			if set.scenario.Test != nil && i < len(set.scenario.Checkers) {
+				unasked = append(unasked, examineCutShort(examine, c))
+			}
 			continue
 		}
 		x := examine(c)
@@ -80,6 +83,12 @@ func (set *CheckerSet) checkHistory(log *history.Log, out *outcome.Outcome) (che
 		}
 	}
 	return checks, unasked
+}
+
+// examineCutShort runs a test's own checker on a run that ended early. It may rely on a whole run, so its panic is no failure.
+func examineCutShort(examine func(checkers.Checker) outcome.Check, c checkers.Checker) outcome.Check {
+	defer func() { _ = recover() }()
+	return judge.OwnSoFar(examine(c))
 }
 
 // mayLackPremise reports whether the plan may take away what a checker assumes. The run then does not need its verdict.

@@ -44,6 +44,11 @@ var possibleBugs = []Row{
 		"Apply the workaround, or accept the defect by its name.",
 	},
 	{
+		"unhandled-exception", MayBeBug, "Exception that nobody handled",
+		"An exception ended a task, a callback, an exit handler or the main thread, or an assertion was only logged, and no exit code showed that.",
+		"Fix its cause, or handle it where the work can be retried.",
+	},
+	{
 		"logged-error", MayBeBug, "Programming error in the log",
 		"Only with faults, a process logged a programming error, such as a null dereference, and went on.",
 		"Fix it, because the interrupted code may have left its work undone.",

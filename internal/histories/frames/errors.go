@@ -88,7 +88,7 @@ func PytestChain(lines []string) Chain {
 		m := pytestError.FindStringSubmatch(line)
 		if m != nil && !inError {
 			report = append(report, m[1])
-		} else if linksPythonErrors(line) {
+		} else if LinksPythonErrors(line) {
 			report = append(report, line)
 		}
 		inError = m != nil || inError && strings.HasPrefix(line, "E ")
@@ -99,7 +99,13 @@ func PytestChain(lines []string) Chain {
 	return nil
 }
 
-func linksPythonErrors(line string) bool {
+// IsPythonTop reports whether a function can be the outermost one of Python's main thread.
+func IsPythonTop(function string) bool {
+	return strings.HasSuffix(function, "<module>") || strings.HasSuffix(function, "_run_module_as_main")
+}
+
+// LinksPythonErrors reports whether a line stands between the traceback of a cause and that of its effect.
+func LinksPythonErrors(line string) bool {
 	return strings.HasPrefix(line, "The above exception was the direct cause") || strings.HasPrefix(line, "During handling of the above exception")
 }
 
@@ -109,7 +115,7 @@ func chains(lines []string) (all []Chain) {
 	for _, line := range lines {
 		cause, isCause := strings.CutPrefix(line, "Caused by: ")
 		switch e, last := ParseError(cause), len(all)-1; {
-		case linksPythonErrors(line):
+		case LinksPythonErrors(line):
 			linked = last >= 0
 		case e.Type == "":
 		case isCause && last >= 0:

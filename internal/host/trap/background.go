@@ -29,13 +29,9 @@ func (g *Guest) watchesBackground() bool {
 // crashedBelow records a crash, with the circumstance that may explain it.
 func (g *Guest) crashedBelow(command string, f history.ProcessFailure) {
 	f.Kind = history.Crashed
-	c := recorded.ProvokedCrash{BackgroundCrash: g.crashNow(command, f)}
-	switch {
-	case g.stopped || g.endsOnRequest(Exit{}):
-		c.After = recorded.ToldToStop
-	case g.host.diskFailed():
-		c.After = recorded.DiskFailed
-	case g.refusals.causeOf(f, &g.output, c.At) != nil:
+	g.noteReported(f)
+	c := recorded.ProvokedCrash{BackgroundCrash: g.crashNow(command, f), After: g.moment().After}
+	if c.After == "" && g.refusals.causeOf(f, &g.output, c.At) != nil {
 		c.After = recorded.CallRefused
 	}
 	known := slices.ContainsFunc(g.background, func(old recorded.BackgroundCrash) bool { return isSameCrash(old, c.BackgroundCrash) })

@@ -9,7 +9,9 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
+	"github.com/zoobreak/zoobreak/internal/host/trap/unhandled"
 )
 
 // crashSignals are those that a bug raises. A pool ends its workers with others.
@@ -39,6 +41,9 @@ func (t *thread) noteEnd() {
 	switch f, main := t.lastWords.OfThread(g.kernel.Now()); {
 	case main:
 		t.process.uncaught = f
+		if t.process == t.host.first {
+			g.unhandled().Add(unhandled.Exception{Moment: g.moment(), Part: recorded.MainThread, Text: f.Message, Stack: t.lastWords.Raised(g.kernel.Now())})
+		}
 	case f.Exception != "" && t.process.isWatched():
 		g.crashedBelow("", f)
 		if g.sites != nil {

@@ -18,19 +18,20 @@ import (
 
 // conduct is what all incarnations of a program have done that decides its verdict.
 type conduct struct {
-	began     bool            // it has connected, declared something or written to its disk
-	fatal     []history.Limit // the refusals that it has failed of
-	stalledBy []history.Limit // those that it had not got past when it was told to stop
-	listened  bool            // see HasListened
-	exits     int             // of a server with 0, or of a probe with another code
-	longest   time.Duration   // of the incarnations that ended so
-	startedAt clock.Instant   // of the latest incarnation
-	toldAt    clock.Instant   // when it was last sent a signal to stop
-	survived  int             // how many exceptions it had printed by then
-	hung      bool            // its hang is recorded, and asking for its stacks may have ended it
-	provoked  []recorded.ProvokedCrash
-	last      history.ProcessFailure
-	lastLines []string // of the latest incarnation that has ended
+	began      bool            // it has connected, declared something or written to its disk
+	fatal      []history.Limit // the refusals that it has failed of
+	stalledBy  []history.Limit // those that it had not got past when it was told to stop
+	listened   bool            // see HasListened
+	exits      int             // of a server with 0, or of a probe with another code
+	longest    time.Duration   // of the incarnations that ended so
+	startedAt  clock.Instant   // of the latest incarnation
+	toldAt     clock.Instant   // when it was last sent a signal to stop
+	survived   int             // how many exceptions it had printed by then
+	hung       bool            // its hang is recorded, and asking for its stacks may have ended it
+	exceptions exceptions
+	provoked   []recorded.ProvokedCrash
+	last       history.ProcessFailure
+	lastLines  []string // of the latest incarnation that has ended
 
 	volumeSockets []uint64 // the inodes of the unix sockets that it has made in shared volumes
 }
@@ -63,6 +64,7 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 		g.operatedEnded(how)
 		return
 	}
+	g.unhandled().Forget(recorded.TestBody) // the exit reports it
 	ruling := g.rule(how, wasTold)
 	if how != (Exit{}) && ruling.Class != supervisor.Expected {
 		g.dropFatalBackground()

@@ -9,13 +9,14 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
 )
 
 // The supervisor expects some exits, such as those after SIGTERM. Whether the program has failed in them is for the judge to say.
 
 // ProvokedCrashes returns the first of each kind among all incarnations.
-func (g *Guest) ProvokedCrashes() []recorded.ProvokedCrash { return g.provoked }
+func (g *Guest) ProvokedCrashes() []recorded.ProvokedCrash {
+	return slices.Concat(g.provoked, g.unhandledCrashes())
+}
 
 // noteExpectedExit records an exit that the supervisor takes for no crash, unless nothing is abnormal about it.
 func (g *Guest) noteExpectedExit(how Exit, wasTold bool, f history.ProcessFailure) {
@@ -38,8 +39,6 @@ func (g *Guest) noteExitOnRequest(how Exit, f history.ProcessFailure) {
 	crash := recorded.ProvokedCrash{After: recorded.ToldToStop, Main: true}
 	isNormal := (how == Exit{} || g.endsOfStopSignal(how)) && !strings.HasPrefix(last.Message, uncaughtInMain)
 	switch {
-	case isNormal && g.hidesFailure(f, last):
-		g.provoke(crash, f)
 	case isNormal, g.hung:
 	case g.isServer() || g.config.Rules.UnjudgedEndings || how.Signal == 0 && g.wasCaught(last):
 		g.provoke(crash, last)
@@ -48,45 +47,15 @@ func (g *Guest) noteExitOnRequest(how Exit, f history.ProcessFailure) {
 		g.fail(last)
 		g.placeCrash(last)
 	}
-	for _, t := range g.reader.Tracebacks() {
-		isRecorded := !isNormal && t.Failure.Message == last.Message
-		if !isRecorded && !g.hung && g.mayBeFailure(t) {
-			t.Failure.Exit = f.Exit
-			g.provoke(crash, t.Failure)
-		}
-	}
 }
 
 // wasCaught reports whether Python has only logged its last exception. An assertion counts even then, as test runners catch theirs.
 func (g *Guest) wasCaught(last history.ProcessFailure) bool {
-	return slices.ContainsFunc(g.reader.Tracebacks(), func(t lines.Traceback) bool {
-		isLast := t.Number == g.reader.Exceptions() && last.Exception != ""
-		return isLast && !t.ReachedTop && !frames.ParseError(last.Message).IsAssertion()
-	})
-}
-
-// mayBeFailure reports whether a traceback needs a ruling even if the exit is not due to it.
-func (g *Guest) mayBeFailure(t lines.Traceback) bool {
-	switch e := frames.ParseError(t.Failure.Message); {
-	case g.endedThread(t.Failure):
-		return false
-	case e.IsAssertion():
-		return t.ReachedTop || t.Number > g.survived
-	default:
-		return t.OfExitHandler && !e.IsOfConnection() || t.ReachedTop && e.IsMistake()
-	}
+	return last.Exception != "" && g.reader.WasCaught() && !frames.ParseError(last.Message).IsAssertion()
 }
 
 // uncaughtInMain begins the JVM's report. After SIGTERM its exit code does not show that.
 const uncaughtInMain = `Exception in thread "main" `
-
-// hidesFailure reports whether a program that has ended normally has printed an error that its exit code cannot show: that of an
-// exit handler, or of a main thread that other threads have outlived. Last is the part of f that follows the request to stop.
-func (g *Guest) hidesFailure(f, last history.ProcessFailure) bool {
-	e := frames.ParseError(f.Message)
-	isFailure := e.IsAssertion() || e.IsMistake() && last.Exception != "" || strings.HasPrefix(f.Message, uncaughtInMain)
-	return f.Exception != "" && isFailure && !g.endedThread(f)
-}
 
 // sinceRequest removes the errors that the program had survived when it was told to stop, and that of another thread.
 func (g *Guest) sinceRequest(f history.ProcessFailure) history.ProcessFailure {
@@ -127,6 +96,7 @@ func (g *Guest) provoke(c recorded.ProvokedCrash, f history.ProcessFailure) {
 	if f.Exception == "" && c.Main {
 		f.Message = cmp.Or(f.Reason, f.Error)
 	}
+	g.noteReported(f)
 	c.BackgroundCrash = g.crashNow(c.Command, f)
 	known := slices.ContainsFunc(g.provoked, func(old recorded.ProvokedCrash) bool {
 		return old.After == c.After && old.Main == c.Main && isSameCrash(old.BackgroundCrash, c.BackgroundCrash)

@@ -49,6 +49,9 @@ func (g *Guest) line(text string, isError bool) {
 	if begins, interrupted := lines.BeginsTeardown(text); begins && !g.config.Rules.UnjudgedEndings {
 		g.machine.Record.Do(record.TearingDown{Interrupted: interrupted})
 	}
+	if g.readExceptions(text, isError) {
+		return
+	}
 	if taken, mistake := g.tests.Declare(text, g.kernel.Now()); taken {
 		g.apply(lines.Line{Failure: mistake})
 		return
@@ -122,6 +125,7 @@ func answerTo(a record.Access, t *record.Task) string {
 }
 
 func (g *Guest) fail(f history.ProcessFailure) {
+	g.noteReported(f)
 	g.blame(&f)
 	g.machine.Record.Do(record.Fact{Kind: history.ProcessFailed, Guest: &history.Guest{Failure: &f}})
 }

@@ -116,6 +116,7 @@ func (t *thread) executeFound(e executable, name string, pointers []uint64, args
 func (p *process) setProgram(e executable, calledAs string) {
 	const maxCommand = 15
 	base := path.Base(calledAs)
+	p.futures = futures{}
 	p.executable, p.command, p.sites, p.points = e.name, base[:min(len(base), maxCommand)], nil, nil
 	p.unlisted, p.hasOurOptions = e.jvm.Unlisted, e.jvm.Replaced > 0
 	p.host.guest.noteRuntime(e.name)

@@ -217,6 +217,7 @@ func (g *Guest) Declares() bool { return g.alive && g.machine.Record.HasDeclared
 func (g *Guest) Kill() {
 	if g.host != nil && !g.host.ended() {
 		g.transcribe("[simulator] the program is killed")
+		g.unhandled().Forget(recorded.FutureTask) // it might have read those yet
 	}
 	g.RecordFailedTests()
 	g.alive = false

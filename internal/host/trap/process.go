@@ -41,8 +41,9 @@ type process struct {
 	vforker        *thread                // waits in vfork until this process executes a program or ends
 	limits         map[int]syscall.Rlimit // those that have been set
 	uncaught       history.ProcessFailure // the exception that has ended its main thread
-	sites          *processes.Process     // see thread.reader
-	points         *points.Finder         // nil until its threads can be delayed
+	futures        futures
+	sites          *processes.Process // see thread.reader
+	points         *points.Finder     // nil until its threads can be delayed
 	kinship
 	stopState
 	posixTimers

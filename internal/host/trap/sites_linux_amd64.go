@@ -17,12 +17,16 @@ func (t *thread) reader() *processes.Process {
 		return nil
 	}
 	if p.sites == nil && processes.IsReadable(p.executable) {
-		if h.stubs == nil {
-			h.stubs = &hotspot.Stubs{Address: child.SpareCode, Size: child.SpareCodeSize}
-		}
-		p.sites = h.guest.sites.Process(p.executable, h.stubs)
+		p.sites = h.guest.sites.Process(p.executable, h.probeStubs())
 	}
 	return p.sites
+}
+
+func (h *host) probeStubs() *hotspot.Stubs {
+	if h.stubs == nil {
+		h.stubs = &hotspot.Stubs{Address: child.SpareCode, Size: child.SpareCodeSize}
+	}
+	return h.stubs
 }
 
 func (t *thread) stopped() processes.Thread {
@@ -37,13 +41,17 @@ func (t *thread) observe() bool {
 		switch {
 		case t.isInHook():
 			goesOn = t.passHook()
-		case r == nil:
-			return true
-		case t.Number == syscall.SYS_FUTEX && t.Args[1] == hotspot.ProbeOperation:
-			r.Probed(t.stopped(), t.Args[0])
+		case t.Number == syscall.SYS_FUTEX && t.Args[1] == hotspot.ProbeOperation && t.host.stubs != nil:
+			t.passFuture()
+			if r != nil {
+				r.Probed(t.stopped(), t.Args[0])
+			}
 			goesOn = t.host.survived(t, t.Return(0))
 		default:
-			r.Stopped(t.stopped(), t.mayWake())
+			t.searchFutures()
+			if r != nil {
+				r.Stopped(t.stopped(), t.mayWake())
+			}
 			return true
 		}
 	}

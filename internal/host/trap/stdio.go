@@ -53,7 +53,11 @@ func (t *thread) endLine(stream int) {
 		g.printing = r.Prints(t.stopped())
 	}
 	g.printer, g.inListener = uint64(t.id), t.callsListeners()
+	if t.id == t.process.id && t.process == t.host.first {
+		g.exceptions.mainHasEnded = t.hasLeftProgram
+	}
 	g.line(line, stream == 1)
+	g.exceptions.mainHasEnded = nil
 	g.printing.Recorded()
 	g.printing, g.printer, g.inListener = nil, 0, false
 }

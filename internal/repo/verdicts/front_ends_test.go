@@ -61,7 +61,7 @@ func withProcesses(prepare func(*testing.T, string, []program) func(program) []s
 	return &frontEnd{
 		works:   []Work{Register, Relay},
 		endings: append([]Ending{Early, Closes, LeavesOpen, Lingers}, moreEndings...),
-		kinds:   []Kind{Assertion, Assertion, Crash, Mistake, Hang, Invariant, Condition, Declared, Thread, Abort},
+		kinds:   []Kind{Assertion, Assertion, Crash, Mistake, Hang, Invariant, Condition, Declared, Thread, Task, Abort},
 		faults:  allFaults, clients: []int{1, 1, 2}, servers: []int{3}, prepare: prepare,
 	}
 }

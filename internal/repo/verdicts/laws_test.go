@@ -22,6 +22,7 @@ var traces = map[Kind]trace{
 	Mistake:    {`nil map|KeyError|NullPointerException`, failureRules},
 	Declared:   {`the receipt is wrong`, failureRules},
 	Thread:     {`the audit has failed`, failureRules},
+	Task:       {`the refresh has died`, `background-crash`},
 	Abort:      {`signal 6|exit code 134|before the test has ended`, failureRules},
 	Invariant:  {`the forbidden node exists`, `always|allowed`},
 	TwoHolders: {`/fallback|ME-belief`, `ME-belief|one-holder|overlaps? of lock holders`},

@@ -80,6 +80,7 @@ const (
 	TwoHolders Kind = "two-holders"
 	Declared   Kind = "declared" // the declaration "fail"
 	Thread     Kind = "thread"   // an assertion that ends another thread
+	Task       Kind = "task"     // an exception that ends a task of asyncio, or of an executor
 	Abort      Kind = "abort"
 )
 

@@ -103,9 +103,13 @@ func (j *judge) add(f outcome.Finding, check int, previous *entry) *entry {
 // addProvoked adds a crash that breaks no rule by itself. It is a finding only in a strict test.
 func (j *judge) addProvoked(c recorded.ProvokedCrash) {
 	x := j.crashFailure(c.BackgroundCrash)
-	x.after = c.After
+	x.after, x.part = c.After, c.Part
+	describe := runchecks.Provoked
+	if c.Part != "" {
+		describe = runchecks.Unhandled
+	}
 	j.entries = append(j.entries, &entry{
-		Finding: runchecks.Provoked(j.Log, c), kind: x.kind(), process: c.Client, since: c.At, at: c.At, failure: &x, check: noCheck, optional: true,
+		Finding: describe(j.Log, c), kind: x.kind(), process: c.Client, since: c.At, at: c.At, failure: &x, check: noCheck, optional: true,
 	})
 }
 

@@ -28,6 +28,7 @@ type failure struct {
 	endedAt clock.Instant
 	exit    string // as in history.ProcessFailure
 	after   recorded.Circumstance
+	part    recorded.ProgramPart
 	// ofTest says that a test framework has reported it, and further that the test has another failure.
 	ofTest, further bool
 }

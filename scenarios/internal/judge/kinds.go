@@ -70,3 +70,10 @@ func SoFar(c outcome.Check) outcome.Check {
 	c.Settle()
 	return c
 }
+
+// OwnSoFar is SoFar for a checker that a test has added. A built-in rule in it needs a whole run.
+func OwnSoFar(c outcome.Check) outcome.Check {
+	run := Run{Custom: []string{c.Name}}
+	c.Findings, c.Excused = slices.DeleteFunc(c.Findings, func(f outcome.Finding) bool { return run.kindOf(f) != recorded.OwnCheck }), nil
+	return c
+}

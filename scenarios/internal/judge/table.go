@@ -58,7 +58,10 @@ var table = []row{
 	{"refused-call", ownCheck, provokedBy(recorded.CallRefused), "after a system call that is not simulated"},
 	{"restart-policy", ownCheck, provokedBy(recorded.Restarting), "by a server whose supervisor took care of it"},
 	{"quiet-end", checkOrProgress, (*judge).quietEnd, "after the other clients were stopped"},
+	{"library-catches", ownCheck, (*judge).libraryCatches, "in a callback that had lost its connection"},
+	{"cut-short", ownCheck, (*judge).cutShort, "in a run that ended early"},
 
+	{"unhandled", anyKind, (*judge).unhandled, "in a part of a program that went on"},
 	{"optional-rule", anyKind, (*judge).optionalRule, "of a rule that the test has not asked for"},
 	{"logged-only", safetyOrProgress, (*judge).loggedOnly, "by what a process has only logged"},
 	{"gave-up", checkOrProgress, (*judge).gaveUp, "after a program may have given up"},

@@ -76,11 +76,16 @@ func LoggedErrors(log *history.Log) (all []history.Warning) {
 	return all
 }
 
-// endsSomething reports whether an error of that type has ended the process or a thread of it, which other rules report.
+// endsSomething reports whether an error of that type has ended the process or a part of it, which other rules report.
 func endsSomething(log *history.Log, m loggedMistake) bool {
 	is := func(message string) bool { return frames.ParseError(message).Type == m.Type }
 	for _, c := range log.End.BackgroundCrashes {
 		if c.Client == m.line.Client && is(c.Failure.Message) {
+			return true
+		}
+	}
+	for _, c := range log.End.ProvokedCrashes {
+		if c.Client == m.line.Client && c.Part != "" && is(c.Failure.Message) {
 			return true
 		}
 	}

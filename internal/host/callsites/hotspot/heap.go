@@ -56,6 +56,9 @@ func (v *VM) Int(object uint64, name string) int32 {
 	return int32(v.U32(object + v.offsetOf(v.ClassOf(object), name)))
 }
 
+// Object returns a field that refers to one.
+func (v *VM) Object(object uint64, name string) uint64 { return v.field(object, name) }
+
 // Enclosing returns the object that has made the receiver of a frame, if that is of an inner class. Otherwise it returns 0.
 func (v *VM) Enclosing(f remote.Frame) uint64 {
 	receiver, offset := v.Argument(f, 0), v.findField(f.Class, "this$0")

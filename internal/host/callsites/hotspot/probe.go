@@ -68,9 +68,14 @@ func (v *VM) Probe(class uint64, names []string, s *Stubs) bool {
 	return true
 }
 
-// ProbedStack returns the stack of a thread in a probe, from the registers that it has pushed.
+// ProbedFrame returns the frame that a thread in a probe is entering, from the registers that it has pushed.
+func (v *VM) ProbedFrame(pushed uint64) remote.Frame {
+	m := v.method(v.U64(pushed))
+	return v.frame(m, 0, pushed+8*pushedRegisters+8*uint64(m.arguments))
+}
+
+// ProbedStack returns that frame with its callers.
 func (v *VM) ProbedStack(pushed uint64) []remote.Frame {
-	m, returnAddress := v.method(v.U64(pushed)), pushed+8*pushedRegisters
-	entered := v.frame(m, 0, returnAddress+8*uint64(m.arguments))
-	return append([]remote.Frame{entered}, v.walk(registers{sp: v.U64(pushed + 16), fp: v.U64(pushed + 8), pc: v.U64(returnAddress)}, nil)...)
+	caller := registers{sp: v.U64(pushed + 16), fp: v.U64(pushed + 8), pc: v.U64(pushed + 8*pushedRegisters)}
+	return append([]remote.Frame{v.ProbedFrame(pushed)}, v.walk(caller, nil)...)
 }

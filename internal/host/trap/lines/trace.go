@@ -21,8 +21,7 @@ type trace struct {
 	format frames.Format
 	closed bool // the frames that follow are of another exception, such as its cause
 
-	tracebacks []Traceback
-	next       Traceback // the one that is being read
+	belowTop bool // it is a traceback of Python that cannot have ended the main thread
 }
 
 var (
@@ -42,7 +41,6 @@ func (t *trace) read(line string) {
 	line = line[:min(len(line), maxMessage)]
 	frame, _ := frames.Parse(line)
 	t.closed = t.closed || frame.Format == 0 && len(t.stack) > 0
-	t.next.OfExitHandler = t.next.OfExitHandler || introducesExitHandler(line)
 	switch f := &t.failure; {
 	case strings.TrimSpace(line) == "" || isNative:
 	case strings.HasPrefix(line, "Traceback (most recent call last)"):
@@ -50,7 +48,7 @@ func (t *trace) read(line string) {
 	case t.python && line[0] == ' ':
 		if frame.Format == frames.PythonTraceback {
 			if len(t.stack) == 0 {
-				t.next.ReachedTop = isTopFrame(frame.Function)
+				t.belowTop = !frames.IsPythonTop(frame.Function)
 			}
 			t.frame, t.format = frame.Name(), frame.Format
 			t.stack = slices.Insert(t.stack[:min(len(t.stack), maxDepth)], 0, frame.Site)
@@ -59,10 +57,9 @@ func (t *trace) read(line string) {
 		exception, _, _ := strings.Cut(line, ":")
 		t.python, *f = false, history.ProcessFailure{Exception: exception, Place: t.frame, Message: line}
 		t.exceptions++
-		t.endTraceback()
 	case firstLine.MatchString(line):
 		*f = history.ProcessFailure{Exception: strings.Join(firstLine.FindStringSubmatch(line)[1:], ""), Message: line}
-		t.stack, t.closed = nil, false
+		t.stack, t.closed, t.belowTop = nil, false, false
 		t.exceptions++
 	case f.Exception == "":
 		f.Message = line
@@ -90,3 +87,6 @@ func (t *trace) readLog(line string) {
 		t.failure.Message = line
 	}
 }
+
+// WasCaught reports whether the exception in Cause is one of Python that has not left every function of the main thread.
+func (r *Reader) WasCaught() bool { return r.trace.belowTop }

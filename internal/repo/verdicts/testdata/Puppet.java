@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
@@ -233,6 +235,16 @@ final class Puppet {
             case "mistake" -> new HashMap<String, String>().get("a").length();
             case "declared" -> Zoobreak.fail("the receipt is wrong");
             case "abort" -> Runtime.getRuntime().halt(134);
+            case "task" -> {
+                var executor = Executors.newSingleThreadScheduledExecutor();
+                var task = executor.scheduleAtFixedRate(() -> {
+                    throw new IllegalStateException("the refresh has died");
+                }, 0, 1, TimeUnit.SECONDS);
+                while (!task.isDone()) {
+                    Thread.sleep(1);
+                }
+                executor.shutdown();
+            }
             case "thread" -> {
                 Thread thread = new Thread(() -> fail("the audit has failed"));
                 thread.start();

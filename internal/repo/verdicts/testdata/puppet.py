@@ -1,6 +1,7 @@
 """The puppet as a process on kazoo. The type Script in Go describes its settings."""
 from __future__ import annotations
 
+import asyncio
 import json
 import os
 import signal
@@ -46,6 +47,15 @@ def fail_in_thread() -> None:
     thread.join()
 
 
+async def refresh() -> None:
+    raise LookupError("the refresh has died")
+
+
+async def forget_task() -> None:
+    asyncio.create_task(refresh())
+    await asyncio.sleep(0)
+
+
 TOTALS: dict[str, int] = {}
 INSTANT_MISDEEDS: dict[str, Callable[[], object]] = {
     "assertion": lambda: check("the total is wrong"),
@@ -53,6 +63,7 @@ INSTANT_MISDEEDS: dict[str, Callable[[], object]] = {
     "mistake": lambda: TOTALS["a"],
     "declared": lambda: zoobreak.fail("the receipt is wrong"),
     "thread": fail_in_thread,
+    "task": lambda: asyncio.run(forget_task()),
     "abort": os.abort,
 }
 

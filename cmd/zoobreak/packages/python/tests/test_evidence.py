@@ -113,7 +113,8 @@ def test_a_program_keeps_its_own_handler(project, handler, says):
 
 
 def test_a_failure_before_sigterm_is_a_crash_unless_threads_hide_the_exit(project):
-    assert project.client(endless(["assert False"])) == (1, "")
+    code, declared = project.client(endless(["assert False"]))
+    assert code == 1 and FAILED not in declared and "test-exception test" in declared
     outlive = f"def outlive():\n threading.main_thread().join()\n {STOP}; time.sleep(99)\n"
     code, declared = project.client(outlive + endless(["threading.Thread(target=outlive).start()", "assert False"]))
     assert code == -signal.SIGTERM and declared.startswith(FAILED)
@@ -167,24 +168,40 @@ def test_a_teardown_after_sigterm_fails_no_invariant(project):
     assert out.count("follow from the teardown") == 1
 
 
-def test_an_assertion_that_a_library_only_logs_is_quoted(project):
-    source = """
+def test_exceptions_that_nobody_handles_are_quoted(project):
+    project.write("test_a.py", """
+        import asyncio
         import logging
-        from concurrent.futures import Future
+        from concurrent.futures import ThreadPoolExecutor
 
         def check(_):
-            assert False, "a job is left"
+            assert False, "in a callback"
 
+        def unread():
+            raise OSError("in a future")
+
+        def handled():
+            raise OSError("taken care of")
+
+        async def poll():
+            raise OSError("in a task")
+
+        async def main():
+            asyncio.create_task(poll())
+            await asyncio.sleep(1)
+
+        @pytest.mark.zoobreak(clients=1)
         def test_it():
-            if os.environ["CATCHER"] == "library":
-                future = Future()
-                future.add_done_callback(check)
-                future.set_result(1)
-            else:
+            with ThreadPoolExecutor() as pool:
+                pool.submit(unread).add_done_callback(check)
                 try:
-                    check(None)
-                except AssertionError:
-                    logging.exception("expected")
-    """
-    assert "the library only logged it: a job is left" in project.client(source, CATCHER="library")[1]
-    assert "logged it" not in project.client(source, CATCHER="test")[1]
+                    pool.submit(handled).result()
+                except OSError:
+                    logging.exception("will retry")
+            asyncio.run(main())
+            zoobreak.reachable("the end")
+    """)
+    out = project.hunt().stdout
+    assert "1 passed" in out and "taken care of" not in out
+    for text in "AssertionError: in a callback", "OSError: in a future", "OSError: in a task":
+        assert text in out

@@ -14,14 +14,14 @@ from typing import TYPE_CHECKING, NoReturn
 
 import pytest
 
-from . import _arguments, _decided
+from . import _arguments, _decided, _exceptions
 from ._client import Client
 from ._declarations import reachable
 from ._hunt import SetupError
 from ._output import emit
 from ._scope import checks_of
 from ._stopping import TEARDOWN_SECONDS, Stopped, Stopping
-from ._threads import FAILURES, watch_callbacks, watch_threads
+from ._threads import FAILURES, watch_threads
 from ._words import describe, join
 from .properties import _defined, _serve
 
@@ -57,10 +57,11 @@ class Inner:
         self.stopping: Stopping | None = None  # None for a test that must finish
         self.failures: list[BaseException] = []
         self.undeclared: list[str] = []
-        self.ran = self.callback_failed = False
+        self.ran = False
         self.attempts = self.known_properties = 0
         watch_threads(self.fail_now)  # pytest restores this hook for the threads that outlive it
-        watch_callbacks(self.warn_of_callback)
+        _exceptions.watch_log()
+        _exceptions.watch_futures()
 
     @property
     def stopped(self) -> bool:
@@ -257,17 +258,14 @@ class Inner:
         # A test that runs until SIGTERM and fails before it has the signature of a crash, which stored plans have too.
         if self.stopping is None or self.client is not None or self.stopped:
             self.declare()
+        else:
+            _exceptions.report("test", error)
 
     def fail_now(self, error: BaseException) -> None:
         """Takes the failure of a thread, which may outlive pytest. After an interrupt, zoobreak gets it as the crash of a thread."""
         if self.name and not (self.stopping is not None and self.stopping.interrupted):
             self.fail(error)
             self.declare()
-
-    def warn_of_callback(self, error: BaseException) -> None:
-        if not self.callback_failed:
-            self.callback_failed = True
-            warn("an assertion failed in a callback, and the library only logged it: " + str(error).partition("\n")[0])
 
     def conclude(self, status: int) -> None:
         if status == 0 or len(self.failures) > len(self.undeclared):

@@ -1,7 +1,6 @@
 """Makes the crash of a thread known at once. pytest would keep it until the test ends, and then only warn."""
 from __future__ import annotations
 
-import logging
 import threading
 import traceback
 import warnings
@@ -34,20 +33,6 @@ def watch_threads(failed: Callable[[BaseException], None]) -> None:
             former(crash)
 
     threading.excepthook = hook
-
-
-def watch_callbacks(swallowed: Callable[[BaseException], None]) -> None:
-    """Finds the test's assertions that a library catches and logs, as kazoo does in a watch. pytest drops the log of a pass."""
-    former = logging.getLogRecordFactory()
-
-    def make_record(*arguments: object, **keywords: object) -> logging.LogRecord:
-        record = former(*arguments, **keywords)
-        error = record.exc_info[1] if isinstance(record.exc_info, tuple) else None
-        if error is not None and _is_assertion_of_test(error) and not is_users(record.pathname):
-            swallowed(error)
-        return record
-
-    logging.setLogRecordFactory(make_record)
 
 
 def _is_assertion_of_test(error: BaseException) -> bool:

@@ -1,0 +1,22 @@
+package processes
+
+import (
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/cpython"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+)
+
+// HasLeftPython reports whether the main thread of a CPython has left its main module, as it has when it prints an uncaught exception.
+func HasLeftPython(executable string, t Thread) (left bool) {
+	if !IsReadable(executable) {
+		return false
+	}
+	var memory remote.Memory
+	err := memory.Visit(t.Memory, func() {
+		if python := cpython.Attach(&memory, string(t.Maps())); python != nil {
+			stack := python.Functions(t.Thread)
+			left = len(stack) == 0 || !frames.IsPythonTop(stack[len(stack)-1].Function)
+		}
+	})
+	return left && err == nil
+}

@@ -1,0 +1,69 @@
+package unhandled
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// List has the first exception of each type and place in one incarnation of a program. The zero value is ready for use.
+type List struct {
+	output, errors stream
+	found          []Exception
+	reported       []string // the messages of the failures that the history has otherwise
+}
+
+const maxFound, maxReported = 20, 200
+
+// Read takes a line of output. If that completes a traceback of Python's whole main thread, hasEnded must say whether the thread has
+// left the program's code. The text is the same if the program has caught the exception at its top level.
+func (l *List) Read(line string, isError bool, now func() Moment, hasEnded func() bool) {
+	s := &l.output
+	if isError {
+		s = &l.errors
+	}
+	before := s.state
+	s.read(line, now, l.Add)
+	if before == inPython && s.state == outside && s.beginsAtTop() && hasEnded() {
+		s.latest.Part = recorded.MainThread
+	}
+}
+
+// Add takes an exception, unless it has no Part or is only a request to stop.
+func (l *List) Add(e Exception) {
+	if e.Part == "" || e.Text == "" || frames.ParseError(e.Text).IsInterrupt() || strings.Contains(e.Text, "java.lang.InterruptedException") {
+		return
+	}
+	if len(l.found) < maxFound && !slices.ContainsFunc(l.found, e.isLike) {
+		l.found = append(l.found, e)
+	}
+}
+
+// Taken says that the program has read such an exception from a future.
+func (l *List) Taken(e Exception) {
+	l.found = slices.DeleteFunc(l.found, func(old Exception) bool {
+		return (old.Part == recorded.FutureTask || old.Part == recorded.PeriodicTask) && old.isLike(e)
+	})
+}
+
+// Forget removes those of a part.
+func (l *List) Forget(part recorded.ProgramPart) {
+	l.found = slices.DeleteFunc(l.found, func(e Exception) bool { return e.Part == part })
+}
+
+// Reported says that the history has a failure with that message, so that it need not get the same exception again.
+func (l *List) Reported(message string) {
+	if len(l.reported) < maxReported && !slices.Contains(l.reported, message) {
+		l.reported = append(l.reported, message)
+	}
+}
+
+// All returns those that nothing else reports.
+func (l *List) All() []Exception {
+	all := List{found: slices.Clone(l.found)}
+	all.Add(l.output.exception())
+	all.Add(l.errors.exception())
+	return slices.DeleteFunc(all.found, func(e Exception) bool { return slices.ContainsFunc(l.reported, e.isQuotedIn) })
+}

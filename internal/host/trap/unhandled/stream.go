@@ -1,0 +1,98 @@
+package unhandled
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
+)
+
+// stream finds the traces of Java and Python in one stream of output.
+type stream struct {
+	recent  []string // the latest lines outside any trace
+	state   state
+	heading string
+	latest  Exception // more of it may follow, until the next trace begins
+}
+
+type state uint8
+
+const (
+	outside state = iota
+	inJava
+	inPython
+	beforeEffect // Python prints a cause first
+)
+
+const maxRecent, maxFrames = 8, 200
+
+// read takes a line, and calls done with each exception that has become complete.
+func (s *stream) read(line string, now func() Moment, done func(Exception)) {
+	switch {
+	case strings.TrimSpace(line) == "":
+	case strings.HasPrefix(line, "Traceback (most recent call last)"):
+		s.beginPython(now(), done)
+	case s.state == inPython && line[0] == ' ':
+		if f, is := frames.Parse(line); is {
+			s.latest.Stack = slices.Insert(s.latest.Stack[:min(len(s.latest.Stack), maxFrames)], 0, f.Site)
+		}
+	case s.state == inPython:
+		s.latest.Text, s.state = line, outside
+	case frames.LinksPythonErrors(line):
+		s.state = beforeEffect
+	case strings.HasPrefix(line, "\tat "):
+		if s.state != inJava {
+			s.beginJava(now(), done)
+		}
+		if f, is := frames.Parse(line); is && len(s.latest.Stack) < maxFrames {
+			s.latest.Stack = append(s.latest.Stack, f.Site)
+		}
+	case line[0] == '\t', strings.HasPrefix(line, "Caused by: "):
+	case strings.HasPrefix(line, "future: "), strings.HasPrefix(line, "task: "), strings.HasPrefix(line, "handle: "): // asyncio's details
+	default:
+		s.state, s.recent = outside, append(s.recent[max(0, len(s.recent)+1-maxRecent):], line)
+	}
+}
+
+func (s *stream) beginPython(now Moment, done func(Exception)) {
+	heading := s.lineBefore(len(s.recent))
+	if s.state == beforeEffect { // the heading is about the last exception of a chain
+		heading, s.heading, s.latest.Part = s.heading, "", ""
+	}
+	done(s.exception())
+	*s = stream{state: inPython, heading: heading, latest: Exception{Moment: now}}
+}
+
+// beginJava looks back for the exception, whose message may have several lines.
+func (s *stream) beginJava(now Moment, done func(Exception)) {
+	done(s.exception())
+	next := stream{state: inJava, latest: Exception{Moment: now}}
+	for i, line := range slices.Backward(s.recent) {
+		if strings.HasPrefix(line, "Exception in thread ") { // the end of that thread reports it
+			break
+		}
+		if name := frames.ParseError(line).Type; isThrowable.MatchString(name) {
+			next.heading, next.latest.Text = s.lineBefore(i), line
+			break
+		}
+	}
+	*s = next
+}
+
+var isThrowable = regexp.MustCompile(`.(Exception|Error|Failure)$|^(Exception|Throwable)$`)
+
+func (s *stream) lineBefore(i int) string {
+	if i == 0 {
+		return ""
+	}
+	return s.recent[i-1]
+}
+
+func (s *stream) exception() Exception { return s.latest.logged(s.heading) }
+
+// beginsAtTop reports whether the latest traceback has left every function of Python's main thread.
+func (s *stream) beginsAtTop() bool {
+	n := len(s.latest.Stack)
+	return n > 0 && frames.IsPythonTop(s.latest.Stack[n-1].Function)
+}

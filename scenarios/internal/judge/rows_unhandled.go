@@ -1,0 +1,44 @@
+package judge
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+)
+
+// The rows about what a test has not declared to be wrong.
+
+// libraryCatches covers a callback that lets the error of a lost connection escape. Its library expects that, and goes on.
+func (j *judge) libraryCatches(e *entry) decision {
+	x := e.failure
+	if x == nil || x.part != recorded.Callback || !x.raisesConnectionError() {
+		return decision{}
+	}
+	return harmless.onlyIf(slices.ContainsFunc(j.FaultSpans(), func(f history.FaultSpan) bool {
+		_, possible := reaches(f, e.process)
+		return possible && f.On.At <= e.at
+	}))
+}
+
+// unhandled covers an exception that has ended a part of a program which went on. The program may not have needed that part.
+func (j *judge) unhandled(e *entry) decision {
+	if e.failure == nil || e.failure.part == "" {
+		return decision{}
+	}
+	return decision{ruling: recorded.Doubted, warning: history.Warning{
+		Kind: "unhandled-exception", Rule: e.Rule, Subject: e.Signature, Message: e.Message,
+		Remedy: "fix its cause, or handle it where the work can be retried",
+	}}
+}
+
+// cutShort covers what the test's own checker finds in a run that a panic has ended. That checker was written for whole runs.
+func (j *judge) cutShort(e *entry) decision {
+	if !e.optional || j.End.Abort == nil || !slices.Contains(j.run.Custom, e.Checker) || e.kind != recorded.OwnCheck || e.failure != nil {
+		return decision{}
+	}
+	if j.entries[0].ruling == recorded.Stands { // the first check is that of the early end
+		return undecided("the run has ended early")
+	}
+	return doubt(e, "the early end of the run")
+}
