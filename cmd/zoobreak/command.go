@@ -129,7 +129,7 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 func (f *programFlags) invoke(c *cobra.Command, v invocation, alone bool) error {
 	f.clients = 3
 	if alone {
-		v.Lacks = settings.Servers
+		v.Has, v.Lacks = v.Has|settings.Existing, settings.Servers
 		if err := f.removeEnsemble(c); err != nil {
 			return err
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/usermodel"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
@@ -27,6 +28,7 @@ var kinds = map[string]recorded.RuleKind{
 	"program-panic":                recorded.ProgrammingError,
 
 	testFailed:                         recorded.OwnCheck,
+	lostreply.Rule:                     recorded.OwnCheck,
 	runchecks.BackgroundCrash:          recorded.OwnCheck,
 	string(history.GuestPanicked):      recorded.OwnCheck,
 	string(history.Crashed):            recorded.OwnCheck,

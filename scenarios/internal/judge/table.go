@@ -58,6 +58,7 @@ var table = []row{
 	{"refused-call", ownCheck, provokedBy(recorded.CallRefused), "after a system call that is not simulated"},
 	{"restart-policy", ownCheck, provokedBy(recorded.Restarting), "by a server whose supervisor took care of it"},
 	{"quiet-end", checkOrProgress, (*judge).quietEnd, "after the other clients were stopped"},
+	{"lost-connection", ownCheck, (*judge).lostConnection, "with the connection that a lost reply had reset"},
 	{"library-catches", ownCheck, (*judge).libraryCatches, "in a callback that had lost its connection"},
 	{"cut-short", ownCheck, (*judge).cutShort, "in a run that ended early"},
 

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, NoReturn
 import pytest
 
 from . import _arguments, _decided, _exceptions
+from ._body import Body
 from ._client import Client
 from ._declarations import reachable
 from ._hunt import SetupError
@@ -115,6 +116,8 @@ class Inner:
         _decided.run_once(session.config)
         self.watch_exit()
         self.existing = self.is_existing(item)
+        if self.existing:
+            session.config.pluginmanager.register(Body(item))
         if not self.must_finish(item):
             self.client = Client() if FIXTURE in getattr(item, "fixturenames", ()) else None
             self.stopping = Stopping(self.client, self.declare, self.give_up_teardown)
