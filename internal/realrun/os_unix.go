@@ -5,6 +5,10 @@ package realrun
 import (
 	"os"
 	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
 	"syscall"
 )
 
@@ -19,6 +23,35 @@ func startGroup(c *exec.Cmd) error {
 
 func (g *group) signal(s syscall.Signal) {
 	_ = syscall.Kill(-g.leader.Pid, s) // it may have ended
+	for _, other := range otherGroups(g.leader.Pid) {
+		_ = syscall.Kill(-other, s)
+	}
+}
+
+// otherGroups returns the process groups of a session, apart from its leader's.
+func otherGroups(session int) (groups []int) {
+	for _, name := range processNames() {
+		pid, err := strconv.Atoi(filepath.Base(name))
+		if err != nil || pid <= 0 {
+			continue
+		}
+		if sid, _, errno := syscall.RawSyscall(syscall.SYS_GETSID, uintptr(pid), 0, 0); errno != 0 || int(sid) != session {
+			continue
+		}
+		if group, err := syscall.Getpgid(pid); err == nil && group > 1 && group != session && !slices.Contains(groups, group) {
+			groups = append(groups, group)
+		}
+	}
+	return groups
+}
+
+// processNames returns a name for each process, whose last element is its id. A Mac has no /proc, and a container may lack ps.
+func processNames() []string {
+	if names, _ := filepath.Glob("/proc/[0-9]*"); names != nil {
+		return names
+	}
+	list, _ := exec.Command("/bin/ps", "-A", "-o", "pid=").Output() // without it, only the leader's group gets signals
+	return strings.Fields(string(list))
 }
 
 func (g *group) stop(on bool) {

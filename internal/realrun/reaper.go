@@ -5,26 +5,33 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"syscall"
 )
 
-// reaper owns the process groups and the directory of a run. A shell removes them when its input ends, so that also happens
+// reaper owns the sessions and the directory of a run. A shell removes them when its input ends, so that also happens
 // if this process is killed. Package lifeline can do that only on Linux, and only for processes.
 type reaper struct {
-	dir    string
+	dir    string // by its short name
+	target string // its real name
 	shell  *exec.Cmd
 	input  io.WriteCloser
 	groups []*group
 }
 
-// reaperScript reads lines, each of which lists the groups that exist.
+// reaperScript reads lines, each of which lists the groups that exist. It takes the directory and its short name.
 const reaperScript = `trap '' HUP INT TERM
 while read -r line; do groups=$line; done
 for group in $groups; do kill -s KILL -- "-$group"; done
+session_of() { session=$4; }
+for stat in ${groups:+/proc/[0-9]*/stat}; do
+  read -r line <"$stat" && session_of ${line##*) } && case " $groups " in *" $session "*) kill -s KILL "${line%% *}" ;; esac
+done
+[ "$2" = "$1" ] || rm -f -- "$2"
 rm -rf -- "$1" || { sleep 1; chmod -R u+rwx "$1"; rm -rf -- "$1"; }`
 
-// group is a process with its descendants.
+// group is a process with its descendants: a session, in which a command such as timeout makes further process groups.
 type group struct {
 	leader *os.Process
 	exited chan struct{}
@@ -35,14 +42,15 @@ func newReaper() (*reaper, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &reaper{dir: dir, shell: exec.Command("/bin/sh", "-c", reaperScript, "zoobreak-reaper", dir)}
+	short := shortName(dir)
+	r := &reaper{dir: short, target: dir, shell: exec.Command("/bin/sh", "-c", reaperScript, "zoobreak-reaper", dir, short)}
 	r.shell.Env = []string{"PATH=/usr/bin:/bin:" + os.Getenv("PATH")}
 	r.input, err = r.shell.StdinPipe()
 	if err == nil {
 		err = startGroup(r.shell)
 	}
 	if err != nil {
-		os.Remove(dir)
+		r.removeDir()
 		return nil, err
 	}
 	return r, nil
@@ -83,6 +91,21 @@ func (r *reaper) close() {
 	}
 	r.input.Close()
 	if r.shell.Wait() != nil {
-		os.RemoveAll(r.dir)
+		r.removeDir()
 	}
+}
+
+func (r *reaper) removeDir() {
+	os.RemoveAll(r.target)
+	os.Remove(r.dir)
+}
+
+// shortName returns a link to dir in /tmp, if that is shorter. Programs make sockets in their TMPDIR, and the path of a socket
+// may have only about 100 bytes.
+func shortName(dir string) string {
+	link := filepath.Join("/tmp", filepath.Base(dir))
+	if !filepath.IsAbs(dir) || len(link) >= len(dir) || os.Symlink(dir, link) != nil {
+		return dir
+	}
+	return link
 }
