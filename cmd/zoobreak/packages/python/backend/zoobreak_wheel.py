@@ -8,6 +8,7 @@ import base64
 import hashlib
 import os
 import platform
+import re
 import shutil
 import subprocess
 import sys
@@ -36,7 +37,7 @@ def build_wheel(wheel_directory: str, config_settings: dict[str, str] | None = N
         env = {  # all of the script's variables are set, because builds use such names for other things
             "PLATFORMS": f"{sys.platform}/{ARCHITECTURES.get(platform.machine(), platform.machine())}",
             "FORMATS": "wheel",
-            "VERSION": "" if (clone / ".git").exists() else "v0.0.0-dev.0",
+            "VERSION": "" if git_reads(clone) else version_without_git(),
             "BINARY": (config_settings or {}).get("binary", ""),
             "HOST_ONLY": "1",
             "DIST": dist,
@@ -47,6 +48,19 @@ def build_wheel(wheel_directory: str, config_settings: dict[str, str] | None = N
         wheel, = Path(dist).glob("*.whl")
         shutil.copy(wheel, wheel_directory)
     return wheel.name
+
+
+def git_reads(clone: Path) -> bool:
+    """Git may be missing. It also refuses a clone of another owner, and a worktree without its repository."""
+    if not (clone / ".git").exists() or shutil.which("git") is None:
+        return False
+    return subprocess.run(["git", "rev-parse", "HEAD"], cwd=clone, capture_output=True).returncode == 0
+
+
+def version_without_git() -> str:
+    """VERSION counts only if it has the form of zoobreak's, because it may be meant for something else."""
+    given = os.environ.get("VERSION", "")
+    return given if re.fullmatch(r"v\d+\.\d+\.\d+(-(dev|alpha|beta|rc)\.\d+)?", given) else "v0.0.0-dev.0"
 
 
 def build_sdist(sdist_directory: str, config_settings: dict[str, str] | None = None) -> str:
