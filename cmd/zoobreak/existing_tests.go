@@ -1,12 +1,15 @@
 package main
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // An existing test starts its own servers, so it runs with --no-ensemble.
@@ -27,9 +30,47 @@ func (f *programFlags) removeEnsemble(c *cobra.Command) error {
 }
 
 // The library of a framework declares the end of an existing test as one of these assertions.
-const passAssertion, skipAssertion = "the test passes", "the test skips itself: "
+const (
+	passAssertion     = "the test passes"
+	skipAssertion     = "the test skips itself: "
+	expectedAssertion = "the test fails as expected: "
+)
 
-// skipsItself concludes a test whose assumption has failed in each run. It warns if only some runs were skipped.
+// testPhase says where a test has failed.
+type testPhase string
+
+const inTest, inTeardown testPhase = "test", "teardown"
+
+// reportFaultFree fails a test as its framework would, without a plan or a timeline.
+func (t *frameworkTest) reportFaultFree(f campaign.Found) {
+	r := &t.result
+	dir, err := t.save(f, "", t.out)
+	shown := reportOf(f, dir)
+	r.conclude(testFailed, "the test fails without any fault or delay: %s", f.Finding.Message)
+	r.Signature, r.Frames, r.WithoutFaults = f.Finding.Signature, framesOf(shown), inTest
+	for _, a := range f.Outcome.Declared.Assertions() {
+		if a.Name == passAssertion {
+			r.WithoutFaults = inTeardown
+		}
+	}
+	for _, w := range f.Outcome.Warnings {
+		r.pending = append(r.pending, reports.Warning{Warning: w})
+	}
+	r.report.Reset()
+	for line := range strings.Lines(f.Finding.Detail) {
+		r.printf("  %s\n", strings.TrimRight(line, "\n"))
+	}
+	r.printf("  No plan is kept. If the test passes without zoobreak, it may lack a variable, a server or another test in the simulator.\n")
+	if err != nil {
+		r.warn(warnings.NotSaved, "report", "the report could not be saved: %v", err)
+		return
+	}
+	r.Dir = dir
+	r.printf("  Report: %s\n", filepath.Join(t.test.shownPath(dir), campaign.PageFile))
+}
+
+// skipsItself concludes a test whose assumption has failed in each run, or that has failed as expected in any.
+// It warns if only some runs were skipped.
 func (r *testResult) skipsItself() bool {
 	passed, skip := false, ""
 	for _, a := range r.Declared.Assertions() {
@@ -37,8 +78,13 @@ func (r *testResult) skipsItself() bool {
 		if strings.HasPrefix(a.Name, skipAssertion) {
 			skip = a.Name
 		}
+		if strings.HasPrefix(a.Name, expectedAssertion) {
+			r.ExpectedFailure = a.Name
+		}
 	}
 	switch {
+	case r.ExpectedFailure != "":
+		r.conclude(testSkipped, "%s", r.ExpectedFailure)
 	case skip != "" && passed:
 		r.warn(warnings.ProgramSkipped, "", "in some runs or cases, %s", skip)
 	case skip != "":

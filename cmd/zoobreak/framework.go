@@ -165,6 +165,8 @@ func (t *frameworkTest) show(r *regression.Result, err error) error {
 		return err
 	case err != nil:
 		return internal(err)
+	case r.FaultFree != nil:
+		t.reportFaultFree(*r.FaultFree)
 	case r.Seeds != nil:
 		return t.showSeeds(r)
 	case t.result.Verdict == "":
@@ -215,6 +217,7 @@ func (t *frameworkTest) describe(s *scenarios.Scenario) error {
 	x := t.runner.testOf(s)
 	x.Expect, x.KeepGoing, x.Advice, x.Unmeasured = verdict.Pattern(t.set.Expect), t.set.KeepGoing, t.test.framework.advice(), t.shrinkRuns() == 0
 	x.Verbose, x.FaultsOff = t.set.Verbose, t.set.NoFaults
+	x.Existing, _ = t.c.Flags().GetBool("no-ensemble") // hunt defines it
 	x.Neighbors = neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}
 	if t.set.NoNeighbors {
 		x.Neighbors.When = neighbors.Never

@@ -9,7 +9,10 @@ import (
 )
 
 // A test's library runs inside the simulation, and tells the hunt about the test by declaring assertions with these names.
-const endsEarlyMarker, warningMarker = "ends within 2 s, before most faults", "pytest warns: "
+const endsEarlyMarker, warningMarker = "ends within 2 s, before most faults", "the library warns: "
+
+// pytestWarningMarker is what the plugin for pytest declares.
+const pytestWarningMarker = "pytest warns: "
 
 const (
 	endsEarly   history.WarningKind = "ends-early"
@@ -20,6 +23,9 @@ const (
 func (t *frameworkTest) readMarkers(s campaign.Summary) {
 	for _, a := range s.Declared.Assertions() {
 		text, warns := strings.CutPrefix(a.Name, warningMarker)
+		if !warns {
+			text, warns = strings.CutPrefix(a.Name, pytestWarningMarker)
+		}
 		switch {
 		case warns:
 			t.result.warn(testDiffers, text, "%s", text)

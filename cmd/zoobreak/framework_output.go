@@ -45,6 +45,11 @@ type testResult struct {
 	Dir       string `json:"dir,omitempty"`
 	Replay    string `json:"replay,omitempty"`
 
+	// WithoutFaults is set for an existing test that needs no fault to fail.
+	WithoutFaults testPhase `json:"without_faults,omitempty"`
+	// ExpectedFailure is set for a skipped test that has failed as its framework expects.
+	ExpectedFailure string `json:"expected_failure,omitempty"`
+
 	Runs     int               `json:"runs"`
 	Plans    int               `json:"plans"`
 	Declared outcome.Declared  `json:"declared,omitempty"`

@@ -74,6 +74,9 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Confi
 	keepPlan := cfg.Listen.Seen
 	cfg.Listen.Seen = func(f campaign.Found) {
 		keepPlan(f)
+		if ctx.Err() != nil { // the result follows at once
+			return
+		}
 		if f.Outcome != announced && !t.sequence.Expects(f.Finding) && !slices.Contains(t.sequence.Tolerated, f.Finding.Rule) {
 			announced = f.Outcome
 			t.announce(f)

@@ -41,13 +41,27 @@ func (r *Result) hunt(ctx context.Context, c campaign.Config) error {
 		c.Extra, c.PastLimitations, s.untested.left = 0, false, 0
 	}
 	private.Of(&c).CanaryForPass = true
-	c.Listen.Seen = r.saveDraft
+	hunting, stop := ctx, func() {}
+	if r.Existing {
+		hunting, stop = context.WithCancel(ctx)
+	}
+	defer stop()
+	c.Listen.Seen = func(f campaign.Found) {
+		if r.failsWithoutFaults(f, c.Pool) {
+			stop()
+		} else {
+			r.saveDraft(f)
+		}
+	}
 	c.Listen.Run = func(o *outcome.Outcome) {
 		s.inconclusive.count(o)
 		r.noteUntested(&s.untested, o)
 	}
-	summary, found, err := r.Hunt(ctx, c)
+	summary, found, err := r.Hunt(hunting, c)
 	s.Summary = summary
+	if r.FaultFree != nil {
+		return nil
+	}
 	for _, w := range s.Warnings {
 		w.Scenario = "" // a test has only one
 		r.Warnings = append(r.Warnings, w)

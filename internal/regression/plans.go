@@ -119,6 +119,9 @@ func (r *Result) runPlans(ctx context.Context, files []string, seedsFollow bool)
 		if p.Err == nil {
 			p = r.Examine(ctx, file, nil, when)
 		}
+		if p.Decides && r.failsWithoutFaults(p.Found, p.Pool) {
+			return true
+		}
 		if p.Decides {
 			p.Found.FindCause(p.Pool)
 		}

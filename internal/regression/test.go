@@ -26,6 +26,7 @@ type Test struct {
 	KeepGoing bool
 	Advice    Advice
 	FaultsOff bool // for this time only, so its acceptances are not needed
+	Existing  bool // it was not written for zoobreak, and has no ensemble
 	Verbose   bool // results have all their details, and notes are shown
 
 	// Open returns the scenario and the workers for a saved plan, or why the test cannot run it.
@@ -69,6 +70,10 @@ type Result struct {
 	Findings []Finding         // of the seeds, to report in full
 	Others   []campaign.Found  // to name only
 	Warnings []reports.Warning // for Shown
+	// FaultFree is the failure of an existing test that needs no fault. It takes the place of all other findings.
+	FaultFree *campaign.Found
+
+	controlled bool // the runs that decide FaultFree were made
 }
 
 // Run runs the saved plans, and unless one decides the test, the hunt that config returns. Config may be nil. The result

@@ -510,16 +510,23 @@ public final class Zoobreak {
 
         /** Returns a result that has passed or was skipped. */
         Result execute() throws IOException, InterruptedException {
+            Result result = run();
+            result.print(name);
+            result.throwUnlessPassed(name);
+            return result;
+        }
+
+        /** Returns any result, and leaves it to the caller to show it. */
+        Result run() throws IOException, InterruptedException {
             Optional<Result> skipped = whyNoSimulator().map(Result::skipped);
             if (skipped.isPresent()) {
-                skipped.get().print(name);
                 return skipped.get();
             }
             Build build = Build.of(name.module);
             build.beforeHunt(name.testClass);
             Optional<String> plan = options.get("plan").map(given -> locate(given, build));
             if (plan.filter(name::isOfAnotherModule).isPresent()) {
-                return Result.skipped(plan.get() + " is a plan of another test");
+                return Result.skipped(plan.get() + " is a plan of another test").silent();
             }
             UnusedPlans.warnOfTests(name, build);
             List<String> command = new ArrayList<>(Arrays.asList(Binary.find(options), "hunt", "--json", "--lifeline"));
@@ -534,10 +541,7 @@ public final class Zoobreak {
             addSettings(command, plan);
             command.add("--");
             command.addAll(program);
-            Result result = Command.run(command, environment, name.toString());
-            result.print(name);
-            result.throwUnlessPassed(name);
-            return result;
+            return Command.run(command, environment, name.toString());
         }
 
         /** A binary that the user names may run elsewhere, as in a container, so it answers for itself. */
@@ -767,13 +771,17 @@ public final class Zoobreak {
             try {
                 return Stream.of(load(frame).map(Class::getDeclaredMethods).orElse(new Method[0]))
                     .filter(method -> method.getName().equals(name))
-                    .flatMap(method -> Stream.of(method.getAnnotations()))
-                    .flatMap(direct -> Stream.concat(Stream.of(direct), Stream.of(direct.annotationType().getAnnotations())))
-                    .map(Annotation::annotationType)
-                    .anyMatch(type -> type.getSimpleName().matches("Test|TestTemplate|Testable"));
+                    .anyMatch(TestName::isTest);
             } catch (LinkageError missingDependency) {
                 return false;
             }
+        }
+
+        static boolean isTest(Method method) {
+            return Stream.of(method.getAnnotations())
+                .flatMap(direct -> Stream.concat(Stream.of(direct), Stream.of(direct.annotationType().getAnnotations())))
+                .map(Annotation::annotationType)
+                .anyMatch(type -> type.getSimpleName().matches("Test|TestTemplate|Testable"));
         }
 
         /** Returns the frame that main, reflection or another thread's runner has called. */
@@ -838,6 +846,9 @@ public final class Zoobreak {
             List<File> cases = former.stream().map(f -> name.startsWith("/") ? new File(name) : new File(f, name)).collect(Collectors.toList());
             return new TestName(testClass, method, folder.resolve(portable(name)), cases, stack);
         }
+
+        /** Returns the name of a test that a build tool must select with the rest of its class. */
+        TestName selectedBy(Class<?> whole) { return new TestName(whole, null, folder, former, stack); }
 
         Path plans() { return Build.fromHere(module).resolve(PLANS).resolve(folder); }
 
@@ -1666,6 +1677,16 @@ public final class Zoobreak {
         boolean isSkipped() { return json.text("verdict").equals("skipped"); }
 
         boolean isFailure() { return json.text("verdict").equals("fail"); }
+
+        /** Reports whether an existing test fails in each run that has no fault. */
+        boolean failsWithoutFaults() { return !json.text("without_faults").isEmpty(); }
+
+        boolean failsInTeardown() { return json.text("without_faults").equals("teardown"); }
+
+        synchronized Result silent() {
+            printed = true;
+            return this;
+        }
 
         String headline() { return json.text("headline"); }
 

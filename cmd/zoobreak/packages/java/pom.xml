@@ -35,7 +35,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- The user's build brings its own JUnit. -->
+  <!-- The user's build brings its own framework. -->
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -45,6 +45,19 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>junit</groupId>
+      <artifactId>junit</artifactId>
+      <version>4.13.2</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Its interfaces have no default methods, so what compiles against them runs on versions 6 and 7. -->
+    <dependency>
+      <groupId>org.testng</groupId>
+      <artifactId>testng</artifactId>
+      <version>6.14.3</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

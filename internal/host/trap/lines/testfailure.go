@@ -27,6 +27,8 @@ const (
 	// These enclose the method of an existing test, without its set-up and its tear-down.
 	bodyBegan = Prefix + "test-body began"
 	bodyEnded = Prefix + "test-body ended"
+	// One of several tests in the process has ended, so the time limit begins anew.
+	testNext = Prefix + "test-next"
 )
 
 // BeginsTeardown reports whether a line says that SIGTERM has led a test to its teardown.
@@ -50,6 +52,9 @@ func (r *TestReport) Declare(line string, now clock.Instant) (taken bool, _ *his
 		return true, nil
 	case bodyBegan, bodyEnded:
 		r.OutsideBody = line == bodyEnded
+		return true, nil
+	case testNext:
+		r.PassedAt = now
 		return true, nil
 	case testTearsDown:
 		return true, nil

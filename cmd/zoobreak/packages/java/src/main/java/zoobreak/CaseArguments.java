@@ -3,15 +3,22 @@ package zoobreak;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.commons.util.CollectionUtils;
 import org.junit.platform.engine.UniqueId;
 
 /** Finds what a parameterized test or class has got from its provider. Each value has a key that is the same in every JVM. */
@@ -25,7 +32,7 @@ final class CaseArguments {
         Map<String, Object> provided = new TreeMap<>();
         Parameter[] parameters = called.getParameters();
         int first = called instanceof Constructor && Property.isInner(called.getDeclaringClass()) ? 1 : 0;
-        for (int i = first; i < values.size() && isProvided(parameters[i]); i++) {
+        for (int i = first; i < values.size() && isProvided(parameters[i]) && values.get(i) != MutedExtensions.UNRESOLVED; i++) {
             provided.put(key(called, i), values.get(i));
         }
         return provided;
@@ -62,6 +69,23 @@ final class CaseArguments {
     }
 
     static String key(Field field) { return field.getDeclaringClass().getName() + "." + field.getName(); }
+
+    /** Calls the static methods of a test's {@code @MethodSource} again, and describes what they give. Other providers are unknown. */
+    static Optional<String> textOfAllCases(ExtensionContext context) {
+        try {
+            Method test = context.getRequiredTestMethod();
+            String[] names = AnnotationSupport.findAnnotation(test, MethodSource.class).get().value();
+            StringBuilder text = new StringBuilder();
+            for (String name : names.length == 0 ? new String[] {""} : names) {
+                Method provider = ReflectionSupport.findMethod(context.getRequiredTestClass(), name.isEmpty() ? test.getName() : name).get();
+                CollectionUtils.toStream(ReflectionSupport.invokeMethod(provider, null))
+                    .forEach(each -> text.append(Arrays.deepToString(each instanceof Arguments ? ((Arguments) each).get() : new Object[] {each})));
+            }
+            return Optional.of(Values.withoutIdentities(text.toString()));
+        } catch (RuntimeException | LinkageError otherProvider) {
+            return Optional.empty();
+        }
+    }
 
     static boolean isInParameterizedClass(ExtensionContext context) { return context.getUniqueId().contains("class-template:"); }
 

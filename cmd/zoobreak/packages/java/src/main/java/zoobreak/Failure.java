@@ -52,7 +52,8 @@ final class Failure {
     /** Only for {@link Simulated}, because the signatures of released tests have no such frames. */
     private static boolean declaresTests(StackTraceElement frame, Class<?> testClass) {
         return testClass.isAnnotationPresent(Simulated.class)
-            && Hunts.allTests(testClass).anyMatch(test -> (frame.getClassName() + "$").startsWith(test.getDeclaringClass().getName() + "$"));
+            && TestName.hierarchy(testClass).filter(type -> (frame.getClassName() + "$").startsWith(type.getName() + "$"))
+                .flatMap(type -> Arrays.stream(type.getDeclaredMethods())).anyMatch(TestName::isTest);
     }
 
     /** Returns com.acme for com.acme.shop.Cart. Unrelated projects share such prefixes as org.apache, so those take one more name. */

@@ -1,9 +1,14 @@
 package zoobreak;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import java.util.stream.Stream;
 
 /**
  * What the build's JVM tells the clients and the checker about one case of a test: its arguments and JUnit's configuration.
@@ -11,6 +16,12 @@ import org.junit.jupiter.api.extension.ExtensionConfigurationException;
  */
 final class Handover {
     static final String VARIABLE = "ZOOBREAK_JAVA_TEST";
+    /** The key of the ids of the other tests that run in the same JVM. */
+    static final String COMPANIONS = "companions";
+    static final List<String> WHOLE_CLASS = Collections.singletonList("*");
+
+    /** What runs the test. */
+    enum Framework { JUPITER, JUNIT4, TESTNG }
 
     private static final String CONFIGURATION = "configuration:";
     private static final String TEXT = "text:";
@@ -18,9 +29,12 @@ final class Handover {
     private static final String SIMULATED = "simulated:";
     private static final String EXISTING = "existing";
     private static final String PLAIN = "plain";
+    private static final String FRAMEWORK = "framework";
+    private static final String FROM_VARIABLES = "from-variables";
     private static final String NAME = "name";
 
     private final Map<String, String> entries;
+    private final Set<String> warnings = new TreeSet<>();
     private boolean differs;
 
     Handover(String encoded) { entries = Words.pairs(encoded); }
@@ -28,6 +42,23 @@ final class Handover {
     static Handover received() { return new Handover(System.getenv().getOrDefault(VARIABLE, "")); }
 
     String encoded() { return Words.encodePairs(entries); }
+
+    void putFramework(Framework framework) { entries.put(FRAMEWORK, framework.name()); }
+
+    Framework framework() { return Framework.valueOf(entries.getOrDefault(FRAMEWORK, Framework.JUPITER.name())); }
+
+    void putList(String key, List<String> values) {
+        if (!values.isEmpty()) {
+            entries.put(key, values.stream().map(Words::encode).collect(Collectors.joining(" ")));
+        }
+    }
+
+    List<String> list(String key) {
+        return Stream.of(entries.getOrDefault(key, "").split(" ")).filter(word -> !word.isEmpty()).map(Words::text).collect(Collectors.toList());
+    }
+
+    /** Says which arguments have come out differently in this JVM. */
+    Set<String> warnings() { return warnings; }
 
     void putExistingTest() { entries.put(EXISTING, "true"); }
 
@@ -48,6 +79,7 @@ final class Handover {
     void put(Map<String, Object> arguments) {
         arguments.forEach((key, value) -> {
             entries.put(TEXT + key, Values.describe(value));
+            putList(FROM_VARIABLES + key, ProcessState.fromVariables(given(key)));
             Values.write(value).ifPresent(copy -> entries.put(COPY + key, copy));
         });
     }
@@ -56,7 +88,10 @@ final class Handover {
 
     Object copy(String key) { return Values.read(entries.get(COPY + key)); }
 
-    void putName(String name) { entries.put(NAME, Values.withoutIdentities(name)); }
+    void putName(String name) {
+        entries.put(NAME, Values.withoutIdentities(name));
+        putList(FROM_VARIABLES, ProcessState.fromVariables(entries.get(NAME)));
+    }
 
     /** Takes a variable that only the simulator has. An argument with its value is meant to differ there. */
     void putSimulated(String variable, String value) { entries.put(SIMULATED + variable, value); }
@@ -67,11 +102,18 @@ final class Handover {
     }
 
     /** Returns the arguments that must replace this JVM's own. It throws if some belong to another case, and cannot be replaced. */
-    Map<String, Object> corrections(Map<String, Object> own) {
+    Map<String, Object> corrections(Map<String, Object> own, ProcessState state) {
         Map<String, String> texts = new TreeMap<>();
         own.forEach((key, value) -> texts.put(key, Values.describe(value)));
         texts.keySet().removeIf(key -> !entries.containsKey(TEXT + key));
         differs |= texts.keySet().removeIf(key -> !given(key).equals(texts.get(key)) && hasSimulatedValue(texts.get(key)));
+        for (String key : new ArrayList<>(texts.keySet())) {
+            if (state.explains(given(key), texts.get(key), list(FROM_VARIABLES + key))) {
+                warnings.add("the argument " + key + " comes out differently in the simulator, and each client has kept its own");
+                texts.remove(key);
+                differs = true;
+            }
+        }
         boolean isOtherCase = texts.keySet().stream().anyMatch(key -> !Values.words(given(key)).equals(Values.words(texts.get(key))));
         Map<String, Object> corrections = new TreeMap<>();
         texts.forEach((key, text) -> {
@@ -87,17 +129,18 @@ final class Handover {
     }
 
     /** For arguments that are known by their identity, the name of the case is the only evidence. */
-    void requireName(String own) {
+    void requireName(String own, ProcessState state) {
         String name = Values.withoutIdentities(own);
-        if (!differs && entries.containsKey(NAME) && !Values.words(entries.get(NAME)).equals(Values.words(name))) {
-            throw mismatch(entries.get(NAME), name);
+        String given = entries.getOrDefault(NAME, name);
+        if (!differs && !Values.words(given).equals(Values.words(name)) && !state.explains(given, name, list(FROM_VARIABLES))) {
+            throw mismatch(given, name);
         }
     }
 
     private String given(String key) { return entries.get(TEXT + key); }
 
     static RuntimeException mismatch(String given, String own) {
-        return new ExtensionConfigurationException("zoobreak: this case is " + given + ", but in the simulator its provider gives " + own
+        return new IllegalStateException("zoobreak: this case is " + given + ", but in the simulator its provider gives " + own
             + "; make the provider repeatable, pass its variables with env, or use arguments that are serializable or records");
     }
 }

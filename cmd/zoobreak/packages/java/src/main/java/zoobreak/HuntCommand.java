@@ -67,16 +67,23 @@ final class HuntCommand {
 
     /** Returns a result that has passed or was skipped. */
     Result execute() throws IOException, InterruptedException {
+        Result result = run();
+        result.print(name);
+        result.throwUnlessPassed(name);
+        return result;
+    }
+
+    /** Returns any result, and leaves it to the caller to show it. */
+    Result run() throws IOException, InterruptedException {
         Optional<Result> skipped = whyNoSimulator().map(Result::skipped);
         if (skipped.isPresent()) {
-            skipped.get().print(name);
             return skipped.get();
         }
         Build build = Build.of(name.module);
         build.beforeHunt(name.testClass);
         Optional<String> plan = options.get("plan").map(given -> locate(given, build));
         if (plan.filter(name::isOfAnotherModule).isPresent()) {
-            return Result.skipped(plan.get() + " is a plan of another test");
+            return Result.skipped(plan.get() + " is a plan of another test").silent();
         }
         UnusedPlans.warnOfTests(name, build);
         List<String> command = new ArrayList<>(Arrays.asList(Binary.find(options), "hunt", "--json", "--lifeline"));
@@ -91,10 +98,7 @@ final class HuntCommand {
         addSettings(command, plan);
         command.add("--");
         command.addAll(program);
-        Result result = Command.run(command, environment, name.toString());
-        result.print(name);
-        result.throwUnlessPassed(name);
-        return result;
+        return Command.run(command, environment, name.toString());
     }
 
     /** A binary that the user names may run elsewhere, as in a container, so it answers for itself. */

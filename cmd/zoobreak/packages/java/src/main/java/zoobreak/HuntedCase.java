@@ -21,17 +21,14 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.UniqueId;
 import org.opentest4j.TestAbortedException;
 
-/** One case of a test, as the build's JVM sees it: its name, and the command of a simulated JVM that runs it. */
-final class HuntedCase {
+/** One case of a test of Jupiter, as the build's JVM sees it. */
+final class HuntedCase extends HuntedTest {
     /** A class from each jar that a simulated JVM needs. Maven and Gradle keep some of them off the test's class path. */
     private static final String[] JUNIT = {
         HuntExtension.JUPITER, "org.junit.platform.launcher.Launcher", "org.junit.platform.engine.TestEngine",
         "org.junit.platform.commons.JUnitException", "org.opentest4j.TestAbortedException",
     };
-    /** These may name a debugger or an agent. What else they have is among this JVM's options, and is forwarded from there. */
-    private static final List<String> OPTION_VARIABLES = Arrays.asList("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    final Class<?> testClass;
     /** The test's class, after those in which it is nested. */
     final List<Class<?>> nesting;
 
@@ -41,10 +38,10 @@ final class HuntedCase {
     private final Method method;
 
     HuntedCase(ExtensionContext context, List<Object> arguments, Map<String, Object> constructorArguments) {
+        super(context.getRequiredTestClass(), context.getRequiredTestMethod().getName(), context.getUniqueId());
         this.context = context;
         this.arguments = arguments;
         this.constructorArguments = constructorArguments;
-        testClass = context.getRequiredTestClass();
         method = context.getRequiredTestMethod();
         nesting = context.getRequiredTestInstances().getAllInstances().stream().map(Object::getClass).collect(Collectors.toList());
     }
@@ -60,13 +57,8 @@ final class HuntedCase {
         }
     }
 
-    /** Takes the variables of an annotation. */
-    HuntCommand command(String[] env) {
-        HuntCommand hunt = new HuntCommand(name(), new Options(context::getConfigurationParameter, Configuration.OPTIONS));
-        Stream.of(env).map(variable -> variable.split("=", 2)).filter(parts -> parts.length == 2)
-            .forEach(parts -> hunt.environment.put(parts[0], parts[1]));
-        return hunt;
-    }
+    @Override
+    Options options() { return new Options(context::getConfigurationParameter, Configuration.OPTIONS); }
 
     /** Returns if the hunt has passed. */
     void execute(HuntCommand hunt, String[] flags) throws IOException, InterruptedException {
@@ -78,6 +70,7 @@ final class HuntedCase {
         }
     }
 
+    @Override
     Handover handover(String[] env) throws IllegalAccessException {
         Handover handover = new Handover("");
         Configuration.handOver(context, handover);
@@ -97,6 +90,7 @@ final class HuntedCase {
         return handover;
     }
 
+    @Override
     Jvm jvm() {
         Jvm jvm = new Jvm(testClass);
         jvm.include(SimulatedTest.class);
@@ -111,17 +105,8 @@ final class HuntedCase {
         return jvm;
     }
 
-    void addProgram(HuntCommand hunt, Handover handover, String[] env) {
-        Stream<String> words = Stream.of(SimulatedTest.class.getName(), testClass.getName(), method.getName(), context.getUniqueId());
-        hunt.runs(jvm().command(words.map(Words::encode).toArray(String[]::new)));
-        hunt.pass(Launch.PROPERTIES, Jvm.encodedProperties());
-        hunt.pass(Handover.VARIABLE, handover.encoded());
-        List<String> names = Stream.of(env).map(variable -> variable.split("=", 2)[0]).collect(Collectors.toList());
-        OPTION_VARIABLES.stream().filter(name -> !names.contains(name)).forEach(hunt.environment::remove);
-        names.forEach(name -> hunt.flags("--env=" + name));
-    }
-
-    private void addVerdicts(HuntCommand hunt) {
+    @Override
+    void addVerdicts(HuntCommand hunt) {
         List<AnnotatedElement> scopes = new ArrayList<>(nesting);
         scopes.add(method);
         for (AnnotatedElement scope : scopes) {
@@ -134,20 +119,22 @@ final class HuntedCase {
         Optional.ofNullable(method.getAnnotation(Expect.class)).ifPresent(expect -> hunt.flags("--expect=" + expect.value()));
     }
 
-    private TestName name() {
+    @Override
+    TestName name() {
         String className = nesting.get(0).getName().replace('$', '.')
             + nesting.stream().skip(1).map(type -> "." + type.getSimpleName()).collect(Collectors.joining());
         Path folder = Paths.get(TestName.portable(className), TestName.slug(method.getName() + overload()));
         for (String name : caseNames()) {
             folder = folder.resolve(name);
         }
-        Class<?> declaring = method.getDeclaringClass();
-        String file = declaring.getName().replaceAll(".*\\.|\\$.*", "") + (Property.isKotlin(declaring) ? ".kt" : ".java");
-        List<StackTraceElement> stack = Collections.singletonList(new StackTraceElement(declaring.getName(), method.getName(), file, -1));
+        List<StackTraceElement> stack = stackOf(method.getDeclaringClass(), method.getName());
         // A nested test that is inherited has the name of another class, so a build tool can select only the class around it.
         boolean inherited = IntStream.range(1, nesting.size()).anyMatch(i -> nesting.get(i).getDeclaringClass() != nesting.get(i - 1));
         return new TestName(inherited ? nesting.get(0) : testClass, inherited ? null : method.getName(), folder, Collections.emptyList(), stack);
     }
+
+    @Override
+    Class<?> outermostClass() { return nesting.get(0); }
 
     /** Returns the types of the parameters, if another hunt of the class has the same name. */
     private String overload() {

@@ -39,7 +39,7 @@ final class Hunts {
     }
 
     /** A class also has the nested tests that it inherits. One of those may extend the class around it. */
-    private static List<Class<?>> withNested(Class<?> type) {
+    static List<Class<?>> withNested(Class<?> type) {
         List<Class<?>> all = new ArrayList<>(Collections.singleton(type));
         for (int i = 0; i < all.size(); i++) {
             TestName.hierarchy(all.get(i)).flatMap(each -> Stream.<Class<?>>of(each.getDeclaredClasses()))

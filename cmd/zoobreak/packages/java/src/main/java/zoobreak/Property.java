@@ -58,12 +58,8 @@ final class Property {
 
     /** Kotlin's companion object is a nested class, whose instance is in a static field of the same name. */
     static boolean isCompanion(Class<?> type) {
-        return type.isMemberClass() && isKotlin(type) && Stream.of(type.getDeclaringClass().getDeclaredFields())
+        return type.isMemberClass() && HuntedTest.isKotlin(type) && Stream.of(type.getDeclaringClass().getDeclaredFields())
             .anyMatch(field -> field.getType() == type && field.getName().equals(type.getSimpleName()));
-    }
-
-    static boolean isKotlin(Class<?> type) {
-        return Stream.of(type.getDeclaredAnnotations()).anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
     }
 
     static boolean isInner(Class<?> type) {

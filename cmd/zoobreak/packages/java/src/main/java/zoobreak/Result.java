@@ -16,6 +16,16 @@ final class Result {
 
     boolean isFailure() { return json.text("verdict").equals("fail"); }
 
+    /** Reports whether an existing test fails in each run that has no fault. */
+    boolean failsWithoutFaults() { return !json.text("without_faults").isEmpty(); }
+
+    boolean failsInTeardown() { return json.text("without_faults").equals("teardown"); }
+
+    synchronized Result silent() {
+        printed = true;
+        return this;
+    }
+
     String headline() { return json.text("headline"); }
 
     void print(TestName test) { print(test.toString()); }

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Runs each test of an existing class in a simulated JVM of its own, with slow threads and virtual time: first with its saved plans,
  * and then with seeds. No ensemble is simulated, so the test starts what it needs, such as a {@code TestingServer}.
  *
+ * <p>With JUnit 5 and TestNG the annotation is enough. JUnit 4 also needs {@link SimulatedRunner}.
+ *
  * <p>The constructor and the methods for set-up and tear-down run only in the simulator. The annotation of a method replaces its class's.
  */
 @Documented
@@ -43,4 +45,23 @@ public @interface Simulated {
 
     /** Further flags of {@code zoobreak hunt}. */
     String[] flags() default {};
+
+    /** Whether the earlier tests of the class run before each test, in its JVM. */
+    Order order() default Order.DETECTED;
+
+    /** How the tests of a class depend on each other. */
+    enum Order {
+        /** The earlier tests run if the class declares an order, or if the test fails without them and without any fault. */
+        DETECTED,
+        /** The earlier tests always run. */
+        DEPENDENT,
+        /** Each test runs alone. */
+        INDEPENDENT;
+
+        static {
+            // This runs when a framework first reads the annotation, even one that ignores it. JUnit 4's @ValidateWith
+            // would be the usual hook, but it is a compiler warning in each project that lacks JUnit 4.
+            IgnoredAnnotations.searchClassPath();
+        }
+    }
 }

@@ -6,6 +6,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor.Invocation;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
@@ -38,7 +39,7 @@ final class SimulatedCase {
     boolean wasCalled() { return called; }
 
     <T> T construct(Invocation<T> invocation, ReflectiveInvocationContext<Constructor<T>> call, Map<String, Object> provided) throws Throwable {
-        Map<String, Object> corrections = handover.corrections(provided);
+        Map<String, Object> corrections = handover.corrections(provided, new ProcessState(Optional::empty));
         if (corrections.isEmpty()) {
             return invocation.proceed();
         }
@@ -54,7 +55,7 @@ final class SimulatedCase {
 
     void correctFields(ExtensionContext context) throws IllegalAccessException {
         List<Object> instances = context.getRequiredTestInstances().getAllInstances();
-        Map<String, Object> corrections = handover.corrections(CaseArguments.ofFields(instances));
+        Map<String, Object> corrections = handover.corrections(CaseArguments.ofFields(instances), new ProcessState(Optional::empty));
         for (Object instance : instances) {
             for (Field field : CaseArguments.fields(instance.getClass())) {
                 field.set(instance, corrections.getOrDefault(CaseArguments.key(field), field.get(instance)));
@@ -73,8 +74,9 @@ final class SimulatedCase {
     private <T> T callBody(Invocation<T> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context) throws Throwable {
         Method method = call.getExecutable();
         Map<String, Object> provided = CaseArguments.ofCall(method, call.getArguments());
-        Map<String, Object> corrections = handover.corrections(provided);
-        handover.requireName(CaseArguments.nameOfCase(context));
+        ProcessState state = new ProcessState(() -> CaseArguments.textOfAllCases(context));
+        Map<String, Object> corrections = handover.corrections(provided, state);
+        handover.requireName(CaseArguments.nameOfCase(context), state);
         called = true;
         if (corrections.isEmpty()) {
             return invocation.proceed();

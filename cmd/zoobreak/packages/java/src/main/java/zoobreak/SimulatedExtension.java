@@ -5,35 +5,62 @@ import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
 
 /** In the build's JVM, it skips all methods of a {@link Simulated} class, and hunts each test. In a simulated JVM, it lets them run. */
-final class SimulatedExtension implements InvocationInterceptor, BeforeEachCallback, AfterTestExecutionCallback {
+final class SimulatedExtension
+        implements ExecutionCondition, InvocationInterceptor, BeforeAllCallback, BeforeEachCallback, AfterTestExecutionCallback {
     private static final Namespace STORE = Namespace.create(SimulatedExtension.class);
 
     private final SimulatedCase simulated = SimulatedCase.ofThisJvm();
+    private final SimulatedTest running = SimulatedTest.ofThisJvm();
     /** JUnit makes an instance on the thread that then calls its test. */
     private final ThreadLocal<Map<String, Object>> constructorArguments = ThreadLocal.withInitial(Collections::emptyMap);
+
+    /** JUnit asks this after it has registered the extensions of a class or a test, and before it calls them. */
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        if (simulated == null) {
+            MutedExtensions.mute(context);
+        }
+        return ConditionEvaluationResult.enabled("zoobreak hunts it");
+    }
+
+    /** JUnit resolves the parameters of a constructor before it lets an extension skip it. */
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        if (simulated == null) {
+            Spring.keepFromStarting(context);
+        }
+    }
 
     @Override
     public <T> T interceptTestClassConstructor(Invocation<T> invocation, ReflectiveInvocationContext<Constructor<T>> call, ExtensionContext context)
             throws Throwable {
         if (CaseArguments.isInParameterizedClass(context)) {
-            constructorArguments.set(CaseArguments.ofCall(call.getExecutable(), call.getArguments()));
+            constructorArguments.set(CaseArguments.ofCall(call.getExecutable(), MutedExtensions.arguments(call, context)));
         }
         if (simulated != null) {
-            return simulated.construct(invocation, call, constructorArguments.get());
+            return isCompanion(context) ? invocation.proceed() : simulated.construct(invocation, call, constructorArguments.get());
         }
         Class<T> type = call.getExecutable().getDeclaringClass();
         if (AnnotationSupport.isAnnotated(type, Simulated.class)) { // any other class has tests that need the application here
@@ -46,20 +73,21 @@ final class SimulatedExtension implements InvocationInterceptor, BeforeEachCallb
         return Blank.of(type);
     }
 
-    private static boolean providersMayNeedInstance(Class<?> type, ExtensionContext context) {
+    private boolean isCompanion(ExtensionContext context) { return !JupiterRun.concerns(running, context.getUniqueId()); }
+
+    static boolean providersMayNeedInstance(Class<?> type, ExtensionContext context) {
         return context.getTestInstanceLifecycle().orElse(null) == Lifecycle.PER_CLASS && Hunts.allTests(type).anyMatch(HuntExtension::hasCases);
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) throws IllegalAccessException, InterruptedException {
+    public void beforeEach(ExtensionContext context) throws IllegalAccessException {
         Method test = context.getRequiredTestMethod();
         if (AnnotationSupport.isAnnotated(test, ZoobreakTest.class)) {
             throw new ExtensionConfigurationException("zoobreak: move " + test.getName() + ", a @ZoobreakTest, into a class without @Simulated");
         }
-        if (simulated != null) {
+        if (simulated != null && !isCompanion(context)) {
             simulated.correctFields(context);
-            Zoobreak.reachable("the test begins"); // from here on, a failure is no set-up error
-            Thread.sleep(1); // seeds share the start-up until time passes
+            running.begin();
         }
     }
 
@@ -115,27 +143,29 @@ final class SimulatedExtension implements InvocationInterceptor, BeforeEachCallb
         if (test == null) {
             return;
         }
-        Simulated options = optionsOf(context);
-        HuntCommand hunt = test.command(options.env());
-        Handover handover = test.handover(options.env());
-        handover.putExistingTest();
-        test.addProgram(hunt, handover, options.env());
-        hunt.seeds(options.seeds());
-        hunt.flags("--no-ensemble");
-        hunt.set("with", options.threads() ? "threads" : "");
-        hunt.set("strict", options.strict() ? "true" : "");
-        hunt.settings(options.settings());
-        hunt.set("time-limit", options.timeLimit());
-        hunt.set("packages", String.join(",", options.packages()));
         if (HuntExtension.hasCases(context.getRequiredTestMethod())) {
             ExtensionContext method = context.getParent().get();
             method.getStore(STORE).getOrComputeIfAbsent(Cases.class, key -> new Cases(method), Cases.class).folders.add(test.plans());
         }
-        test.execute(hunt, options.flags());
+        ExtensionContext outermost = context;
+        while (outermost.getParent().flatMap(ExtensionContext::getTestClass).isPresent()) {
+            outermost = outermost.getParent().get();
+        }
+        ExistingHunt ofClass = outermost.getStore(STORE).getOrComputeIfAbsent(ExistingHunt.class, key -> new ExistingHunt(), ExistingHunt.class);
+        Result result = ofClass.run(test, optionsOf(context).get(), test.nesting.stream().anyMatch(SimulatedExtension::declaresOrder));
+        if (result.isSkipped()) {
+            throw new TestAbortedException(result.headline());
+        }
     }
 
-    private static Simulated optionsOf(ExtensionContext context) {
-        return AnnotationSupport.findAnnotation(context.getElement(), Simulated.class).orElseGet(() -> optionsOf(context.getParent().get()));
+    private static boolean declaresOrder(Class<?> type) {
+        return AnnotationSupport.findAnnotation(type, TestMethodOrder.class).filter(order -> order.value() != MethodOrderer.Random.class).isPresent();
+    }
+
+    /** Returns the closest annotation. */
+    static Optional<Simulated> optionsOf(ExtensionContext context) {
+        Optional<Simulated> own = AnnotationSupport.findAnnotation(context.getElement(), Simulated.class);
+        return own.isPresent() ? own : context.getParent().flatMap(SimulatedExtension::optionsOf);
     }
 
     private void proceedInSimulator(Invocation<Void> invocation) throws Throwable {
@@ -148,11 +178,22 @@ final class SimulatedExtension implements InvocationInterceptor, BeforeEachCallb
 
     private <T> T callOrDefer(Invocation<T> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context) throws Throwable {
         if (simulated != null) {
-            return simulated.call(invocation, call, context);
+            return isCompanion(context) ? invocation.proceed() : callBody(invocation, call, context);
         }
         invocation.skip();
-        context.getStore(STORE).put(HuntedCase.class, new HuntedCase(context, call.getArguments(), constructorArguments.get()));
+        context.getStore(STORE).put(HuntedCase.class, new HuntedCase(context, MutedExtensions.arguments(call, context), constructorArguments.get()));
         return null;
+    }
+
+    private <T> T callBody(Invocation<T> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context) throws Throwable {
+        running.enterBody();
+        try {
+            return simulated.call(invocation, call, context);
+        } finally {
+            if (!AnnotationSupport.isAnnotated(call.getExecutable(), TestFactory.class)) { // its tests are still to run
+                running.leaveBody();
+            }
+        }
     }
 
     /** The folders of plans of the cases of one method that have run. */

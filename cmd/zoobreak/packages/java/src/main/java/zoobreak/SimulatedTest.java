@@ -1,7 +1,5 @@
 package zoobreak;
 
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqueId;
-
 import java.io.PrintStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -10,56 +8,95 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import org.junit.platform.engine.TestEngine;
-import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 import org.opentest4j.TestAbortedException;
 
-/** The main class of a simulated client. It runs one test, with JUnit if that has extensions, lifecycle methods or arguments. */
-final class SimulatedTest implements TestExecutionListener {
+/** The main class of a simulated client. It has one test run by its framework, and declares the result. It needs no framework itself. */
+final class SimulatedTest {
+    private static volatile SimulatedTest running;
+
+    final Class<?> testClass;
+    final String id;
+    final Handover handover = Handover.received();
+    /** The other tests that run in this JVM, because this one depends on them. Their results do not count. */
+    final List<String> companions = handover.list(Handover.COMPANIONS);
+
     private final String name;
-    private final Class<?> testClass;
     /** It is a {@link Simulated} one, which was not written for zoobreak. */
-    private final boolean existing;
+    private final boolean existing = handover.isExistingTest();
+    private volatile boolean began;
     private volatile boolean passed;
     private volatile boolean skipped;
     private volatile boolean failed;
     private volatile boolean ended;
 
-    private SimulatedTest(String name, Class<?> testClass, boolean existing) {
-        this.name = name;
+    private SimulatedTest(Class<?> testClass, String method, String id) {
         this.testClass = testClass;
-        this.existing = existing;
+        this.id = id;
+        name = testClass.getSimpleName() + "." + method;
     }
 
-    /** Takes the test's class, its method and its unique id. */
+    /** Takes the test's class, its method and its id. */
     public static void main(String[] encoded) throws ReflectiveOperationException {
         Launch.setProperties();
         String[] arguments = Arrays.stream(encoded).map(Words::text).toArray(String[]::new);
         Client client = new Client(Integer.parseInt(System.getenv("ZOOBREAK_INSTANCE")), System.getenv().getOrDefault("ZOOKEEPER", ""));
-        Handover handover = Handover.received();
-        SimulatedCase running = SimulatedCase.begin(client, handover);
-        Class<?> testClass = Class.forName(arguments[0], false, ClassLoader.getSystemClassLoader());
-        SimulatedTest test = new SimulatedTest(testClass.getSimpleName() + "." + arguments[1], testClass, handover.isExistingTest());
+        SimulatedTest test = new SimulatedTest(Class.forName(arguments[0], false, ClassLoader.getSystemClassLoader()), arguments[1], arguments[2]);
+        running = test;
         onSigterm(client::end);
         test.watchForExit(client);
         keepCrashesOfThreadsVisible();
 
-        if (handover.isPlainTest()) {
+        if (test.handover.isPlainTest()) {
             test.callDirectly(arguments[1], client);
         } else {
-            test.launch(arguments[2], handover, running);
-        }
-        if (test.existing && !test.failed && (test.passed || !test.skipped)) {
-            Zoobreak.reachable("the test passes");
+            test.launch(client);
         }
         test.ended = true;
         Zoobreak.declare("test-ended");
         System.exit(test.failed ? 1 : 0); // the test may have left threads behind
+    }
+
+    /** Returns null in the build's JVM. */
+    static SimulatedTest ofThisJvm() { return running; }
+
+    boolean runsWholeClass() { return companions.equals(Handover.WHOLE_CLASS); }
+
+    /** Comes before the set-up of an existing test, and after that of its class. */
+    void begin() {
+        if (began) {
+            return;
+        }
+        began = true;
+        Zoobreak.reachable("the test begins"); // from here on, a failure is no set-up error
+        try {
+            Thread.sleep(1); // seeds share the start-up until time passes
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    void enterBody() { Zoobreak.declare("test-body", "began"); }
+
+    void leaveBody() { Zoobreak.declare("test-body", "ended"); }
+
+    /** Gives the next test a time limit of its own. */
+    void next() { Zoobreak.declare("test-next"); }
+
+    /** The tear-down of the class may still fail. */
+    void pass() {
+        passed = true;
+        if (existing && !failed) {
+            Zoobreak.reachable("the test passes");
+        }
+    }
+
+    void skip(Throwable reason) {
+        skipped = true;
+        if (!existing) {
+            fail(refusedAssumption(reason));
+        } else if (!failed) {
+            Zoobreak.reachable("the test skips itself: " + (reason == null ? "" : Objects.toString(reason.getMessage(), "")));
+        }
     }
 
     private void callDirectly(String method, Client client) throws ReflectiveOperationException {
@@ -79,17 +116,22 @@ final class SimulatedTest implements TestExecutionListener {
         }
     }
 
-    private void launch(String id, Handover handover, SimulatedCase running) throws ReflectiveOperationException {
-        LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request().selectors(selectUniqueId(id))
-            .configurationParameters(handover.configuration())
-            .configurationParameter("junit.jupiter.conditions.deactivate", "*") // the build has decided that the test runs
-            .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled") // a timeout means real time
-            .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
-            .configurationParameter("junit.platform.output.capture.stdout", "false")
-            .configurationParameter("junit.platform.output.capture.stderr", "false");
-        LauncherFactory.create(onlyJupiter()).execute(request.build(), this);
-        if (!running.wasCalled() && !failed && !skipped) {
-            fail(new IllegalStateException("JUnit does not run the test in the simulator: " + id));
+    private void launch(Client client) throws ReflectiveOperationException {
+        switch (handover.framework()) {
+            case JUNIT4:
+                JUnit4Run.run(this);
+                break;
+            case TESTNG:
+                TestNgRun.run(this);
+                break;
+            default:
+                JupiterRun.run(this, client);
+        }
+        if (!passed && !failed && !skipped) {
+            fail(new IllegalStateException("its framework does not run the test in the simulator: " + id));
+        }
+        if (!failed) { // a declaration would turn a set-up error into a finding
+            handover.warnings().forEach(warning -> Zoobreak.reachable("the library warns: " + warning));
         }
     }
 
@@ -122,16 +164,6 @@ final class SimulatedTest implements TestExecutionListener {
         });
     }
 
-    /** Leaves out what reports, selects or repeats tests, which is the build's business. */
-    private static LauncherConfig onlyJupiter() throws ReflectiveOperationException {
-        return LauncherConfig.builder()
-            .enableTestEngineAutoRegistration(false)
-            .enableTestExecutionListenerAutoRegistration(false)
-            .enablePostDiscoveryFilterAutoRegistration(false)
-            .addTestEngines((TestEngine) Class.forName(HuntExtension.JUPITER).getConstructor().newInstance())
-            .build();
-    }
-
     /** A shutdown hook would not do: the program's own hooks would run while the test still does. */
     private static void onSigterm(Runnable action) throws ReflectiveOperationException {
         Class<?> signal = Class.forName("sun.misc.Signal"); // naming it in the source is a warning that cannot be suppressed
@@ -147,20 +179,7 @@ final class SimulatedTest implements TestExecutionListener {
             Proxy.newProxyInstance(SimulatedTest.class.getClassLoader(), new Class<?>[] {handler}, calls));
     }
 
-    @Override
-    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        passed |= test.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL; // a factory has several
-        if (result.getStatus() == TestExecutionResult.Status.ABORTED && existing) {
-            skipped = true;
-            Zoobreak.reachable("the test skips itself: " + result.getThrowable().map(Throwable::getMessage).orElse(""));
-        } else if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
-            fail(refusedAssumption(result.getThrowable().orElse(null)));
-        } else if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-            fail(result.getThrowable().orElseGet(AssertionError::new));
-        }
-    }
-
-    private void fail(Throwable thrown) {
+    void fail(Throwable thrown) {
         failed = true;
         List<String> words = new ArrayList<>(Arrays.asList("test-failed", name, thrown.getClass().getName()));
         words.addAll(Failure.words(Objects.toString(thrown.getMessage(), ""), thrown, testClass));

@@ -48,6 +48,9 @@ final class Spring {
         for (ExtensionContext context : classes) {
             Class<?> type = context.getRequiredTestClass();
             Object manager = store.get(type);
+            if (manager == null && AnnotationSupport.isAnnotated(outermost, Simulated.class)) { // Spring's extension may come after ours
+                store.put(type, idleManager(type));
+            }
             if (manager == null || replaced.containsKey(type)) {
                 continue;
             }
@@ -59,11 +62,16 @@ final class Spring {
                 warn(context, "move its hunts into a class of their own, since its other tests run in parallel");
             } else {
                 replaced.put(type, manager);
-                Class<?> bootstrapper = Class.forName(PACKAGE + "TestContextBootstrapper", false, manager.getClass().getClassLoader());
-                store.put(type, manager.getClass().getConstructor(bootstrapper).newInstance(idle(bootstrapper, type)));
+                store.put(type, idleManager(type));
             }
         }
         return hasOtherTests ? () -> replaced.forEach(store::put) : () -> {}; // without them, another hunt may be running now
+    }
+
+    private static Object idleManager(Class<?> type) throws ReflectiveOperationException {
+        Class<?> bootstrapper = Class.forName(PACKAGE + "TestContextBootstrapper", false, type.getClassLoader());
+        Class<?> manager = Class.forName(PACKAGE + "TestContextManager", false, type.getClassLoader());
+        return manager.getConstructor(bootstrapper).newInstance(idle(bootstrapper, type));
     }
 
     private static boolean hasStarted(Object manager) throws ReflectiveOperationException {
@@ -96,5 +104,5 @@ final class Spring {
         });
     }
 
-    private static Object zero(Class<?> type) { return type == void.class ? null : Array.get(Array.newInstance(type, 1), 0); }
+    static Object zero(Class<?> type) { return type == void.class ? null : Array.get(Array.newInstance(type, 1), 0); }
 }

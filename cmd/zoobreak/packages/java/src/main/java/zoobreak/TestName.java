@@ -73,13 +73,17 @@ final class TestName {
         try {
             return Stream.of(load(frame).map(Class::getDeclaredMethods).orElse(new Method[0]))
                 .filter(method -> method.getName().equals(name))
-                .flatMap(method -> Stream.of(method.getAnnotations()))
-                .flatMap(direct -> Stream.concat(Stream.of(direct), Stream.of(direct.annotationType().getAnnotations())))
-                .map(Annotation::annotationType)
-                .anyMatch(type -> type.getSimpleName().matches("Test|TestTemplate|Testable"));
+                .anyMatch(TestName::isTest);
         } catch (LinkageError missingDependency) {
             return false;
         }
+    }
+
+    static boolean isTest(Method method) {
+        return Stream.of(method.getAnnotations())
+            .flatMap(direct -> Stream.concat(Stream.of(direct), Stream.of(direct.annotationType().getAnnotations())))
+            .map(Annotation::annotationType)
+            .anyMatch(type -> type.getSimpleName().matches("Test|TestTemplate|Testable"));
     }
 
     /** Returns the frame that main, reflection or another thread's runner has called. */
@@ -144,6 +148,9 @@ final class TestName {
         List<File> cases = former.stream().map(f -> name.startsWith("/") ? new File(name) : new File(f, name)).collect(Collectors.toList());
         return new TestName(testClass, method, folder.resolve(portable(name)), cases, stack);
     }
+
+    /** Returns the name of a test that a build tool must select with the rest of its class. */
+    TestName selectedBy(Class<?> whole) { return new TestName(whole, null, folder, former, stack); }
 
     Path plans() { return Build.fromHere(module).resolve(PLANS).resolve(folder); }
 

@@ -24,6 +24,7 @@ import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.ClassNameFilter;
 import org.junit.platform.engine.discovery.ClassSelector;
 import org.junit.platform.engine.discovery.ClasspathRootSelector;
+import org.junit.platform.engine.discovery.MethodSelector;
 import org.junit.platform.engine.discovery.PackageSelector;
 import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -106,7 +107,10 @@ final class UnusedProperties {
     public static final class Engine implements TestEngine {
         static {
             Jvm.hasOwnProperties(); // records the system properties, before any test can change them
+            IgnoredAnnotations.skipSearch();
         }
+
+        private final Set<Class<?>> selected = new LinkedHashSet<>();
 
         @Override
         public String getId() {
@@ -117,12 +121,16 @@ final class UnusedProperties {
         public TestDescriptor discover(EngineDiscoveryRequest request, UniqueId id) {
             Configuration.remember(request.getConfigurationParameters());
             TestDescriptor engine = new EngineDescriptor(id, "zoobreak");
-            selectedClasses(request).forEach(type -> ifLoadable(() -> addUnused(engine, type)));
+            selected.clear();
+            selected.addAll(selectedClasses(request));
+            selected.forEach(type -> ifLoadable(() -> addUnused(engine, type)));
+            request.getSelectorsByType(MethodSelector.class).forEach(selector -> ifLoadable(() -> selected.add(selector.getJavaClass())));
             return engine;
         }
 
         @Override
         public void execute(ExecutionRequest request) {
+            selected.forEach(IgnoredAnnotations::check);
             fail(request.getRootTestDescriptor(), request.getEngineExecutionListener());
         }
     }

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 
 /** Describes the arguments of a test so that two JVMs can compare them, and copies them from one to the other. */
 final class Values {
@@ -76,7 +75,7 @@ final class Values {
         try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(Base64.getUrlDecoder().decode(text)))) {
             return in.readObject();
         } catch (IOException | ClassNotFoundException e) {
-            throw new ExtensionConfigurationException("zoobreak: an argument of the test cannot be copied: " + e, e);
+            throw new IllegalStateException("zoobreak: an argument of the test cannot be copied: " + e, e);
         }
     }
 

@@ -1,0 +1,139 @@
+package zoobreak;
+
+import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.testng.ITestContext;
+import org.testng.ITestResult;
+import org.testng.Reporter;
+import org.testng.SkipException;
+import org.testng.annotations.Test;
+import org.testng.xml.XmlClass;
+import org.testng.xml.XmlTest;
+
+/** A {@link Simulated} class of TestNG in the build's JVM. It loads the class's stub, whose tests call it with their names. */
+final class TestNgClass extends ClassLoader implements Consumer<String> {
+    private static final String ANNOTATIONS = "org\\.testng\\.annotations\\.";
+    /** The engine for JUnit's platform runs TestNG twice, and must meet the same classes. */
+    private static final Map<Class<?>, Class<?>> STUBS = new ConcurrentHashMap<>();
+
+    private final Class<?> type;
+    private final List<String> listeners;
+    private final Map<ITestContext, ExistingHunt> hunts = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    private TestNgClass(Class<?> type, List<String> listeners) {
+        super(type.getClassLoader());
+        this.type = type;
+        this.listeners = listeners;
+    }
+
+    static Class<?> stubOf(Class<?> type, List<String> listeners) {
+        return STUBS.computeIfAbsent(type, same -> {
+            byte[] stub = TestNgStub.write(type.getName(), testsOf(type));
+            return new TestNgClass(type, listeners).defineClass(type.getName(), stub, 0, stub.length);
+        });
+    }
+
+    /** Returns the annotations of each enabled test, by its name: the method's, and then those of its classes. */
+    static Map<String, List<Test>> testsOf(Class<?> type) {
+        Map<String, List<Test>> tests = new TreeMap<>();
+        Set<String> seen = new HashSet<>();
+        methodsOf(type).filter(TestNgClass::isTest).forEachOrdered(method -> {
+            List<Test> annotations = Stream.<AnnotatedElement>concat(Stream.of(method), TestName.hierarchy(type))
+                .map(element -> element.getDeclaredAnnotation(Test.class)).filter(Objects::nonNull).collect(Collectors.toList());
+            boolean isOverridden = !seen.add(method.getName() + Arrays.toString(method.getParameterTypes()));
+            boolean isIgnored = has(method, "Ignore") || TestName.hierarchy(method.getDeclaringClass()).anyMatch(each -> has(each, "Ignore"));
+            if (!isOverridden && !isIgnored && annotations.get(0).enabled()) {
+                tests.putIfAbsent(method.getName(), annotations);
+            }
+        });
+        return tests;
+    }
+
+    private static Stream<Method> methodsOf(Class<?> type) { return TestName.hierarchy(type).flatMap(each -> Stream.of(each.getDeclaredMethods())); }
+
+    /** The annotation of a class makes tests of its public methods. */
+    private static boolean isTest(Method method) {
+        boolean byClass = Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers())
+            && !has(method, "(Before|After).*") && TestName.hierarchy(method.getDeclaringClass()).anyMatch(each -> has(each, "Test"));
+        return method.getReturnType() == void.class && !method.isSynthetic() && (byClass || has(method, "Test"));
+    }
+
+    private static boolean has(AnnotatedElement element, String names) {
+        return Stream.of(element.getDeclaredAnnotations()).anyMatch(annotation -> annotation.annotationType().getName().matches(ANNOTATIONS + names));
+    }
+
+    @Override
+    public void accept(String method) {
+        ITestResult current = Reporter.getCurrentTestResult();
+        ITestContext context = current.getTestContext();
+        Handover handover = handover(context.getCurrentXmlTest());
+        current.getMethod().findMethodParameters(context.getCurrentXmlTest()).forEach(handover::putConfiguration);
+        HuntedMethod test = new HuntedMethod(type, type, method, method, handover);
+        try {
+            Result result = hunts.computeIfAbsent(context, same -> new ExistingHunt()).run(test, test.annotation(), declaresOrder(method));
+            if (result.isSkipped()) {
+                throw new SkipException(result.headline());
+            }
+        } catch (IOException | InterruptedException | IllegalAccessException e) {
+            throw new IllegalStateException("zoobreak: the hunt of " + test.name() + " has no result", e);
+        }
+    }
+
+    private boolean declaresOrder(String method) {
+        Map<String, List<Test>> tests = testsOf(type);
+        return tests.get(method).stream().anyMatch(test -> test.dependsOnMethods().length + test.dependsOnGroups().length > 0)
+            || tests.values().stream().map(annotations -> annotations.get(0).priority()).distinct().count() > 1;
+    }
+
+    /** Passes on what the suite gives the class. */
+    private Handover handover(XmlTest test) {
+        Handover handover = new Handover("");
+        handover.putFramework(Handover.Framework.TESTNG);
+        Stream<String> ofSuite = test.getSuite().getListeners().stream().filter(Listeners::mayBeNeeded);
+        handover.putList(Listeners.KEY, Stream.concat(listeners.stream(), ofSuite).distinct().collect(Collectors.toList()));
+        List<Class<?>> others = new ArrayList<>();
+        test.getSuite().getTests().stream().flatMap(TestNgSuites::classesOf).map(XmlClass::getName).distinct()
+            .forEach(name -> TestName.load(name).filter(each -> each != type && !Modifier.isAbstract(each.getModifiers())).ifPresent(others::add));
+        Stream<Class<?>> needed = Stream.concat(others.stream().filter(TestNgClass::onlySetsUp), prerequisites(others));
+        handover.putList(TestNgRun.OTHER_CLASSES, needed.map(Class::getName).collect(Collectors.toList()));
+        return handover;
+    }
+
+    /** A class with tests is left out, because a plan must replay when a build selects only its own class. */
+    private static boolean onlySetsUp(Class<?> other) {
+        return methodsOf(other).noneMatch(TestNgClass::isTest) && methodsOf(other).anyMatch(method -> has(method, "Before(Suite|Test|Groups)"));
+    }
+
+    /** Returns the classes that have the groups on which this one depends, also through others. */
+    private Stream<Class<?>> prerequisites(List<Class<?>> others) {
+        List<Class<?>> needed = new ArrayList<>(Collections.singleton(type));
+        for (int i = 0; i < needed.size(); i++) {
+            for (String pattern : valuesOf(needed.get(i), Test::dependsOnGroups).collect(Collectors.toList())) {
+                others.stream().filter(other -> !needed.contains(other) && valuesOf(other, Test::groups).anyMatch(group -> group.matches(pattern)))
+                    .forEachOrdered(needed::add);
+            }
+        }
+        return needed.stream().skip(1);
+    }
+
+    private static Stream<String> valuesOf(Class<?> type, Function<Test, String[]> element) {
+        return testsOf(type).values().stream().flatMap(List::stream).map(element).flatMap(Stream::of);
+    }
+}
