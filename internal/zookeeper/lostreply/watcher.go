@@ -1,6 +1,7 @@
 package lostreply
 
 import (
+	"path"
 	"slices"
 	"strings"
 
@@ -100,7 +101,8 @@ func (w *Watcher) noteRetry(x write, result *recorded.Write) {
 	}
 	// A recipe may retry from another line, or under a new name. A call from another line of the test is no retry.
 	isSameCall := slices.Equal(x.Lines[len(x.tested()):], l.Lines[len(l.tested()):])
-	if !isSameCall || x.path != l.path && !slices.Equal(x.Lines, l.Lines) {
+	isRenamed := result.Operation == "create" && slices.Equal(x.Lines, l.Lines) && path.Dir(string(x.path)) == path.Dir(string(l.path))
+	if !isSameCall || x.path != l.path && !isRenamed {
 		return
 	}
 	l.retriesLeft--

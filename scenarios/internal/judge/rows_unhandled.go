@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 )
 
 // The rows about what a test has not declared to be wrong.
@@ -14,6 +15,9 @@ func (j *judge) libraryCatches(e *entry) decision {
 	x := e.failure
 	if x == nil || x.part != recorded.Callback || !x.raisesConnectionError() {
 		return decision{}
+	}
+	if lostreply.Before(j.Log, e.process, e.at) != nil {
+		return harmless
 	}
 	return harmless.onlyIf(slices.ContainsFunc(j.FaultSpans(), func(f history.FaultSpan) bool {
 		_, possible := reaches(f, e.process)

@@ -115,6 +115,7 @@ func (r *TestReport) Take() []history.ProcessFailure {
 	if report == nil || all == nil {
 		return all
 	}
+	report.Message = declaredMessage(report, all)
 	for i, f := range all {
 		if frames.ParseError(f.Test.Message).Type == frames.ParseError(report.Message).Type {
 			about = i
@@ -123,6 +124,21 @@ func (r *TestReport) Take() []history.ProcessFailure {
 	report.Stack = all[about].Test.Stack
 	all[about].Test = report
 	return all
+}
+
+// declaredMessage corrects the message of pytest's report if its last exception has a name such as ConnectionLoss, which does
+// not look like that of an error.
+func declaredMessage(report *history.FailedTest, declared []history.ProcessFailure) string {
+	chain := frames.PytestChain(report.Report)
+	if chain == nil || chain[0].Type == frames.ParseError(report.Message).Type {
+		return report.Message
+	}
+	for _, f := range declared {
+		if frames.ParseError(f.Test.Message).Type == chain[0].Type {
+			return chain[0].Text
+		}
+	}
+	return report.Message
 }
 
 func parseFailedTest(text string) (*history.FailedTest, error) {

@@ -2,7 +2,7 @@
 import re
 
 ORDERS = """
-    from kazoo.exceptions import ConnectionLoss, NodeExistsError
+    from kazoo.exceptions import NodeExistsError
 
     def place(zk):
         zk.retry(zk.create, "/orders/o", sequence=True)
@@ -14,7 +14,10 @@ ORDERS = """
             pass
 
     def close(zk):
-        zk.set("/orders", b"closed")
+        try:
+            zk.create("/orders", b"closed")
+        except NodeExistsError:
+            zk.set("/orders", b"closed")
 """
 
 TESTS = """
