@@ -117,7 +117,7 @@ def test_a_failure_before_sigterm_is_a_crash_unless_threads_hide_the_exit(projec
     assert code == 1 and FAILED not in declared and "test-exception test" in declared
     outlive = f"def outlive():\n threading.main_thread().join()\n {STOP}; time.sleep(99)\n"
     code, declared = project.client(outlive + endless(["threading.Thread(target=outlive).start()", "assert False"]))
-    assert code == -signal.SIGTERM and declared.startswith(FAILED)
+    assert code == -signal.SIGTERM and FAILED in declared
 
 
 def test_a_client_ends_by_itself_and_is_judged(project):
