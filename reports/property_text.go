@@ -23,6 +23,12 @@ func propertyText(f *history.Fact) string {
 		return fmt.Sprintf("states that %s is %t", quotedName(s.Name), s.Holds)
 	case f.Kind == factkind.DeclaredWithin:
 		return fmt.Sprintf("states that %s is due for %s within %s", quotedName(s.Name), quotedName(s.ID), s.Limit)
+	case f.Kind == factkind.AttemptBegan:
+		return "attempts " + quotedName(s.Name)
+	case f.Kind == factkind.AttemptSucceeded:
+		return "succeeds at " + quotedName(s.Name)
+	case f.Kind == factkind.AttemptFailed:
+		return fmt.Sprintf("fails at %s: %s", quotedName(s.Name), quotedName(f.Guest.Error))
 	default:
 		return fmt.Sprintf("states that %s has happened for %s", quotedName(s.Name), quotedName(s.ID))
 	}

@@ -63,6 +63,7 @@ var programChecks = []struct {
 	{name: "fenced-effects", failure: "a lost update"},
 	{name: "declarations", failure: "a wrong view, registration or leader", needs: "views, registrations and leaders"},
 	{name: "always", holds: "the test's invariants hold after every transaction", failure: "a broken property"},
+	{name: "attempt", holds: "its calls fail only because of faults", failure: "a broken property"},
 	{name: "eventually", holds: "its conditions come to hold after the faults", failure: "a broken property"},
 	{name: "leaders", holds: "no term has two leaders", failure: "a second leader"},
 	{name: "states", holds: "the servers agree at each applied index", failure: "a replica that differs"},

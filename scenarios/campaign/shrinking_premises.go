@@ -28,7 +28,7 @@ func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
 	out := s.originalRun()
 	finding, _ := out.Find(s.signature)
 	keep.Conditions = declared.HasProperty(out.Recipes, recorded.Eventually) || private.Of(scenario).HasConditions()
-	keep.Clients = finding.Rule == string(recorded.Eventually) || finding.Rule == string(recorded.Within) // an idle one voids these
+	keep.Clients = recorded.IsPropertyRule(finding.Rule) && finding.Rule != string(recorded.Always) // an idle one voids these
 	// A wrong barrier may not wait for a missing or late party, so no control run shows this.
 	if out.Recipes != nil && out.Recipes.Arrivals > 0 {
 		keep.Clients, keep.Duration = true, true
@@ -140,7 +140,7 @@ func (s *shrinking) mayNeedPremises(out *outcome.Outcome) (signatures []string) 
 
 // isUsersCheck reports whether the user's code has decided that something is wrong, for a reason that we do not know.
 func isUsersCheck(f outcome.Finding) bool {
-	return slices.Contains([]string{"test", "processes", "final-check", string(recorded.Always)}, f.Checker) ||
+	return slices.Contains([]string{"test", "processes", "final-check", string(recorded.Always), string(recorded.Attempt)}, f.Checker) ||
 		f.Rule == string(history.GuestPanicked)
 }
 

@@ -45,6 +45,23 @@ func (p *Process) Happened(name, id string) {
 	p.record(record.Happened{Name: name, ID: id})
 }
 
+// Attempt makes a call that may fail only because of a fault, and returns its error. An error is a finding unless the call
+// overlaps a fault or the recovery from it. Let the function return nil for an error that a healthy system gives too.
+//
+// The name is the kind of call, such as "take the lock". The signature of a failure begins with "attempt: NAME".
+// All processes keep Running after the faults until they have had time to recover. See docs/properties.md.
+func (p *Process) Attempt(name string, call func() error) error {
+	p.requireName("Attempt", name)
+	end := record.AttemptEnded{Attempt: &record.Attempt{Name: name}}
+	p.record(end.Attempt)
+	err := call()
+	if err != nil {
+		end.Failed, end.Error = true, fmt.Sprint(err)
+	}
+	p.record(end)
+	return err
+}
+
 func (p *Process) requireName(method, name string) {
 	if name == "" {
 		panic("guest: " + p.spec.Name + " calls " + method + " with an empty name")

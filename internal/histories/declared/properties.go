@@ -29,6 +29,7 @@ func SumProperties(lists ...[]recorded.Property) (sum []recorded.Property) {
 			}
 			s := &sum[i]
 			s.Judged, s.Empty, s.Reused = s.Judged+p.Judged, s.Empty+p.Empty, s.Reused+p.Reused
+			s.Failed += p.Failed
 			s.EndedFalse, s.Unreadable = s.EndedFalse+p.EndedFalse, s.Unreadable+p.Unreadable
 			s.Paths = recorded.ListOf(SumPaths(recorded.Items(s.Paths), recorded.Items(p.Paths)))
 			s.Longest, s.Elapsed = max(s.Longest, p.Longest), max(s.Elapsed, p.Elapsed)
@@ -93,6 +94,8 @@ func remedyFor(p recorded.Property) string {
 		return "give each deadline its own id"
 	case p.Judged > 0:
 		return ""
+	case p.Kind == recorded.Attempt:
+		return "see whether the call succeeds without faults, and repeat it until the program is told to stop"
 	case p.Empty == 0:
 		return "state it from the start, and let the program run until it is told to stop"
 	case p.Kind == recorded.Within:
@@ -127,6 +130,8 @@ func describeProperties(all []recorded.Property) (lines []string) {
 
 func howTested(p recorded.Property) string {
 	switch {
+	case p.Kind == recorded.Attempt:
+		return describeAttempts(p)
 	case p.Judged == 0 && p.EndedFalse+p.Unreadable > 0:
 		return "tested nothing"
 	case p.Judged == 0 && p.Empty == 0:
@@ -148,6 +153,22 @@ func howTested(p recorded.Property) string {
 		text += fmt.Sprintf("; %d more reused an id, and tested nothing", p.Reused)
 	}
 	return text
+}
+
+func describeAttempts(p recorded.Property) string {
+	return fmt.Sprintf("%d of %s succeeded", p.Judged, count(p.Judged+p.Failed, "call", "calls"))
+}
+
+// sumAttempts adds up the attempts of all names, and counts the other properties.
+func sumAttempts(all []recorded.Property) (sum recorded.Property, others int) {
+	for _, p := range all {
+		if p.Kind == recorded.Attempt {
+			sum.Judged, sum.Failed = sum.Judged+p.Judged, sum.Failed+p.Failed
+		} else {
+			others++
+		}
+	}
+	return sum, others
 }
 
 // HasProperty reports whether a test has one of a kind.

@@ -48,7 +48,11 @@ func Counts(n *recorded.Recipes) string {
 	add(false, n.Registrations, "registration", "registrations")
 	add(false, n.Updates, "update of shared state", "updates of shared state")
 	add(false, n.OwnChecks, "assertion or operation of the program", "assertions or operations of the program")
-	add(false, len(recorded.Items(n.Properties)), "property", "properties")
+	attempts, properties := sumAttempts(recorded.Items(n.Properties))
+	add(false, properties, "property", "properties")
+	if HasProperty(n, recorded.Attempt) {
+		parts = append(parts, fmt.Sprintf("%s of which %d succeeded", count(attempts.Judged+attempts.Failed, "call", "calls"), attempts.Judged))
+	}
 	return "Saw " + strings.Join(parts, ", ") + "."
 }
 

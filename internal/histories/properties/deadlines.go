@@ -35,7 +35,7 @@ func deadlines(log *history.Log, end uint64) (all []*deadline) {
 	for i := 0; i < len(log.Facts) && log.Facts[i].Seq < end; i++ {
 		f := &log.Facts[i]
 		s := statementOf(f)
-		if s == nil || f.Kind == factkind.DeclaredEventually {
+		if s == nil || f.Kind != factkind.DeclaredWithin && f.Kind != factkind.DeclaredHappened {
 			continue
 		}
 		d := known[key{s.Name, s.ID}]

@@ -36,6 +36,7 @@ const (
 	always     = string(recorded.Always)
 	eventually = string(recorded.Eventually)
 	within     = string(recorded.Within)
+	attempt    = string(recorded.Attempt)
 )
 
 // Rules returns the rules of the checkers.
@@ -47,6 +48,8 @@ func Rules() []checkers.Rule {
 			Quote: "A condition of the test comes to hold after the faults, and stays so."},
 		{ID: within, Checker: within, Class: outcome.Bug, Severity: checkers.Progress,
 			Quote: "What a program has stated to be due happens within its limit, not counting faults and recovery."},
+		{ID: attempt, Checker: attempt, Class: outcome.Bug, Severity: checkers.Safety,
+			Quote: "A call that a program declares as an attempt fails only during a fault, or the recovery from it."},
 		{ID: PanicRule, Checker: always, Class: outcome.Misuse, Severity: checkers.Safety,
 			Quote: "A property returns a result for every state of the tree."},
 	}
@@ -60,7 +63,9 @@ func newFinding(rule, name string) outcome.Finding {
 
 // Checkers returns one for each kind of property.
 func (set Set) Checkers() []checkers.Checker {
-	return []checkers.Checker{checker{always, set.checkAlways}, checker{eventually, set.checkEventually}, checker{within, checkDeadlines}}
+	return []checkers.Checker{
+		checker{always, set.checkAlways}, checker{eventually, set.checkEventually}, checker{within, checkDeadlines}, checker{attempt, checkAttempts},
+	}
 }
 
 // checker completes a check whose function has added findings and Properties.
@@ -70,7 +75,7 @@ type checker struct {
 }
 
 func (k checker) Name() string     { return k.name }
-func (k checker) OfLiveness() bool { return k.name != always }
+func (k checker) OfLiveness() bool { return k.name == eventually || k.name == within }
 
 func (k checker) Check(log *history.Log) outcome.Check {
 	c := outcome.Check{Name: k.name, Findings: []outcome.Finding{}}

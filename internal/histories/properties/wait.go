@@ -39,7 +39,7 @@ func HasOpenStatements(log *history.Log) bool {
 // Remaining returns how long the run should go on before it asks again. It is 0 once everything is decided.
 func (set Set) Remaining(log *history.Log, w recorded.Wait, now clock.Instant) time.Duration {
 	end := &history.Fact{Seq: held.Endless, At: now, Guest: &history.Guest{Wait: &w}}
-	next := w.Since.Add(w.Stay)
+	next := max(w.Since.Add(w.Stay), nextLookAtAttempts(log, end))
 	conditions, _ := set.conditions(log, end)
 	for _, c := range conditions {
 		next = max(next, c.decidedAt(end))

@@ -20,7 +20,8 @@ type entry struct {
 	process int // as in history.Op.Client; 0 if it is not known
 	// since is the time of its first evidence, and at is when the rule broke. For a lack of progress, that is the end of the run.
 	since, at clock.Instant
-	failure   *failure // nil unless it is a crash, a panic or a failed assertion
+	failure   *failure      // nil unless it is a crash, a panic or a failed assertion
+	attempt   *history.Fact // the end of a call that may fail only because of a fault, if it is that
 
 	check    int    // the index of its check in the outcome, or noCheck
 	previous *entry // the occurrence before it with the same signature
@@ -93,6 +94,8 @@ func (j *judge) add(f outcome.Finding, check int, previous *entry) *entry {
 	switch {
 	case e.failure != nil:
 		e.process, e.at, e.kind = e.failure.process, e.failure.at, e.failure.kind()
+	case f.Rule == string(recorded.Attempt) && cited.endOfFailedCall() != nil:
+		j.describeAttempt(e, cited.endOfFailedCall())
 	case e.kind == recorded.Progress || e.kind == recorded.OwnCheck:
 		e.at = max(e.at, j.End.At)
 	}

@@ -51,6 +51,7 @@ type judge struct {
 	events   map[uint64]event // by position
 	entries  []*entry
 	quitters []quitter
+	attempts *attempts // see attemptsOfRun
 }
 
 // Decide rules on the findings of all checks, and writes the ledger. The checks keep the findings that stand, with their repeats.

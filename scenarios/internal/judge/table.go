@@ -52,6 +52,7 @@ var table = []row{
 
 	{"beyond", progress, (*judge).beyond, "after a fault outside the fault model"},
 	{"data-loss", safetyOrProgress, (*judge).dataLoss, "after ZooKeeper had lost its data"},
+	{"during-fault", ofCalls, (*judge).duringFault, "during a fault, the recovery from it, or a shutdown"},
 	{"sigterm", ownCheck, (*judge).toldToStop, "after the program was told to stop"},
 	{"teardown", safety, (*judge).teardown, "in the teardown of a test that was told to stop"},
 	{"disk-error", ownCheck, provokedBy(recorded.DiskFailed), "after an injected disk error"},
@@ -73,6 +74,9 @@ func (r row) excuseOf(e *entry) recorded.Excused {
 	x := recorded.Excused{Name: r.name, Count: 1, One: "violation of " + e.Rule, Many: "violations of " + e.Rule, When: r.when}
 	if e.failure != nil && e.failure.exit != "" && e.failure.chain[0].Type == "" {
 		x.One, x.Many = "end with "+e.failure.exit, "ends with "+e.failure.exit
+	}
+	if e.attempt != nil {
+		x.One, x.Many = "failed call", "failed calls"
 	}
 	return x
 }

@@ -44,7 +44,9 @@ func (w *world) countsTriggers() bool { return len(w.options.Observing.Triggers)
 func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Observation {
 	o := patterns.Observation{
 		Complete: log.End.Complete(), Failed: len(out.Findings()) > 0,
-		Conditions: declared.HasProperty(out.Recipes, recorded.Eventually), Deadlines: declared.HasProperty(out.Recipes, recorded.Within),
+		Conditions: declared.HasProperty(out.Recipes, recorded.Eventually),
+		// Attempts, like deadlines, are judged only while no fault is felt.
+		Deadlines: declared.HasProperty(out.Recipes, recorded.Within) || declared.HasProperty(out.Recipes, recorded.Attempt),
 	}
 	if requests := cmp.Or(w.requests, w.unaimed); o.Failed && requests != nil {
 		o.Mishaps = requests.Mishaps(w.sim.ArmedAt())

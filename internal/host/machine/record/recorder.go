@@ -35,7 +35,7 @@ type Config struct {
 //
 //   - output: Output
 //   - declarations: View, ViewMissing, ViewChildren, Registered, Leading, NotLeading, Retract, Flow, *Lease, LeaseGranted
-//   - statements about properties: Eventually, Within, Happened
+//   - statements about properties: Eventually, Within, Happened, *Attempt, AttemptEnded
 //   - its own operations: *Call, Return
 //   - from a server: Leads, Follows, Applied, Exited, NodeChanged, NodeDeleted, ServiceFact
 //   - from the front end: Dialed, Returned, Fact
@@ -53,6 +53,7 @@ type Recorder struct {
 	storms     storms
 	declared   map[string]history.Fact // the latest declaration about each path
 	conditions map[string]bool         // the latest Eventually of each name
+	succeeding map[string]bool         // whether the latest Attempt of each name has succeeded
 	lock       lock
 	tasks      tasks
 	assigned   assigned
@@ -64,7 +65,7 @@ func New(c Config) *Recorder { return newIncarnation(c, 1) }
 
 func newIncarnation(c Config, n int) *Recorder {
 	c.Lines = cmp.Or(c.Lines, defaultLines)
-	r := &Recorder{cfg: c, incarnation: n, declared: map[string]history.Fact{}, conditions: map[string]bool{}}
+	r := &Recorder{cfg: c, incarnation: n, declared: map[string]history.Fact{}, conditions: map[string]bool{}, succeeding: map[string]bool{}}
 	r.lock = lock{r: r, name: defaultLock, held: heldLocks{claims: map[string]*claim{}}}
 	name := "process " + c.Name // an actor's name is part of the digest
 	if n > 1 {

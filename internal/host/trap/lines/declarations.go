@@ -71,6 +71,10 @@ var declarations = map[string]declaration{
 	"within":     {usage: "NAME ID LIMIT [during-faults]", parse: parseWithin},
 	"happened":   {usage: "NAME ID", parse: parseHappened},
 
+	"attempt":        {usage: "NAME ID", parse: parseAttempt},
+	"attempt-ok":     {usage: "NAME ID", parse: parseAttemptEnd(false)},
+	"attempt-failed": {usage: "NAME ID [ERROR]", parse: parseAttemptEnd(true)},
+
 	"leads":   {usage: "[TERM]", ofServer: true, parse: func(a *arguments) record.Request { return record.Leads{Term: uint64(a.optionalNumber())} }},
 	"follows": {ofServer: true, parse: func(*arguments) record.Request { return record.Follows{} }},
 	"applied": {usage: "INDEX HASH", ofServer: true, parse: parseApplied},

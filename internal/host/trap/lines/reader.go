@@ -64,6 +64,7 @@ type Reader struct {
 	strictSDK   bool
 	lease       *record.Lease // that was last requested
 	callers     map[string]*caller
+	attempts    map[attemptKey]*record.Attempt // that are under way
 	lastProcess int
 	trace       trace
 
@@ -82,6 +83,7 @@ type Reader struct {
 // NewReader returns the Reader of a first incarnation. Only a server may make the declarations of servers.
 func NewReader(patterns []Pattern, isServer bool) *Reader {
 	r := &Reader{patterns: patterns, isServer: isServer, callers: map[string]*caller{}, tally: newTally(), recorded: map[evaluation]bool{}}
+	r.attempts = map[attemptKey]*record.Attempt{}
 	r.catalog()
 	return r
 }

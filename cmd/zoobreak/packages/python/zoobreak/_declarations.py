@@ -1,9 +1,12 @@
 """One function for each declaration and assertion."""
 from __future__ import annotations
 
+import contextlib
+import itertools
 import json
+import os
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import Literal
 
 from ._output import emit, prose, text, word
@@ -245,3 +248,19 @@ def within(name: str, key: str | bytes | int, seconds: float, *, during_faults: 
 def happened(name: str, key: str | bytes | int) -> None:
     """Meets that deadline."""
     _declare("happened", _quote(name), _quote(key))
+
+
+_attempts = itertools.count(1)
+
+
+@contextlib.contextmanager
+def attempt(name: str) -> Iterator[None]:
+    """The block may raise an exception only because of a fault. Any other is a finding. The exception is passed on."""
+    key = _quote(name), f"{os.getpid()}-{next(_attempts)}"  # the processes of a host share their output
+    _declare("attempt", *key)
+    try:
+        yield
+    except Exception as error:
+        _declare("attempt-failed", *key, ": ".join(filter(None, (type(error).__name__, prose(error)))))
+        raise
+    _declare("attempt-ok", *key)
