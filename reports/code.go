@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -16,7 +17,8 @@ type CodeCoverage struct {
 	Unreached []ErrorBranch     `json:"unreached,omitempty"` // by package, file and line
 }
 
-// PackageCoverage counts the statements and error-handling branches of one package.
+// PackageCoverage counts the statements and error-handling branches of one package of Go.
+// Java and Python have one each, whose Path is the language, and which counts no statements.
 type PackageCoverage struct {
 	Path                 string `json:"path"`
 	Statements           int    `json:"statements"`
@@ -24,9 +26,10 @@ type PackageCoverage struct {
 	ErrorBranches        int    `json:"error_branches"`
 	ErrorBranchesReached int    `json:"error_branches_reached"`
 	NoSource             string `json:"no_source,omitempty"` // why its branches and bug switches are unknown
+	DataFile             string `json:"data_file,omitempty"` // of JaCoCo or coverage.py
 }
 
-// ErrorBranch is a branch of if, switch or select that handles or returns an error.
+// ErrorBranch is a branch of if, switch or select that handles or returns an error, or a catch or except block.
 type ErrorBranch struct {
 	Package     string `json:"package"`
 	File        string `json:"file"`
@@ -38,16 +41,30 @@ type ErrorBranch struct {
 
 // PackageTable has a row for each package.
 func (c *CodeCoverage) PackageTable() Table {
+	if !slices.ContainsFunc(c.Packages, func(p PackageCoverage) bool { return p.Statements > 0 }) {
+		return c.languageTable()
+	}
 	t := Table{Head: []string{"package", "statements reached", "error branches reached"}}
 	for _, p := range c.Packages {
-		branches := fmt.Sprintf("%d of %d", p.ErrorBranchesReached, p.ErrorBranches)
-		if p.NoSource != "" {
-			branches = "unknown: " + p.NoSource
-		}
 		permille := 1000 * p.Reached / max(p.Statements, 1) // rounded down, so that 100 % means all
-		t.add(p.Path, fmt.Sprintf("%d.%d %% of %d", permille/10, permille%10, p.Statements), branches)
+		t.add(p.Path, fmt.Sprintf("%d.%d %% of %d", permille/10, permille%10, p.Statements), p.branches())
 	}
 	return t
+}
+
+func (c *CodeCoverage) languageTable() Table {
+	t := Table{Head: []string{"code", "data file", "error branches reached"}}
+	for _, p := range c.Packages {
+		t.add(p.Path, cmp.Or(p.DataFile, "none"), p.branches())
+	}
+	return t
+}
+
+func (p PackageCoverage) branches() string {
+	if p.NoSource != "" {
+		return "unknown: " + p.NoSource
+	}
+	return fmt.Sprintf("%d of %d", p.ErrorBranchesReached, p.ErrorBranches)
 }
 
 // UnreachedTable lists the error-handling branches that no run reached. Those of functions that ran come first,

@@ -16,6 +16,9 @@ const listedBranches = 100
 func (h *hunt) codeTally() *codecov.Tally {
 	h.t.Helper()
 	if testing.CoverMode() == "" {
+		if h.settings.Cover {
+			h.t.Log("zootest: the coverage of a Go test needs go test -v -cover")
+		}
 		return nil
 	}
 	tally, err := h.newTally()

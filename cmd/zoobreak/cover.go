@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -24,8 +25,11 @@ import (
 
 // pool returns the workers of a hunt, and the tally of their code coverage if there is any. An instrumented zoobreak
 // measures it unless told not to.
-func (f huntFlags) pool(c *cobra.Command) (*worker.Pool, *codecov.Tally, error) {
-	if f.cover || codecov.Instrumented() && !c.Flags().Changed("cover") {
+func (f huntFlags) pool(c *cobra.Command, hunted []*scenarios.Scenario) (*worker.Pool, *codecov.Tally, error) {
+	wanted := f.set.Cover || codecov.Instrumented() && f.set.Origin("cover").Name == ""
+	// For a user's programs, zoobreak's own code matters only as the guide of a strategy.
+	guides := f.set.Strategy != "" && len(f.test.folders) == 0 && c.Flags().Changed("cover")
+	if wanted && (guides || !f.coversProcesses(hunted)) {
 		pool, tally, err := instrumentedPool(f.set.Workers)
 		if err == nil {
 			return pool, tally, nil

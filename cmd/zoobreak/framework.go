@@ -43,7 +43,7 @@ type testFlags struct {
 
 var (
 	onlyForTests = []string{"plan", "settings-from", "replay-command", "lifeline", "test-name", "framework", "warn", "paths-from", "real", "runs", "debug"}
-	notForTests  = []string{"shard", "resume", "result", "junit", "cover"}
+	notForTests  = []string{"shard", "resume", "result", "junit"}
 )
 
 func (f *testFlags) addTo(c *cobra.Command) {

@@ -89,7 +89,7 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Confi
 	cfg.Listen.Shrinking = func(s reports.ShrinkStep) {
 		t.progress.set("found %q; shrinking and confirming it: after %s, the plan has %s", shrunk, count(s.Runs, "run"), s.Size)
 	}
-	return campaign.Hunt(ctx, cfg)
+	return t.huntAndCover(ctx, cfg, func(text string) { t.progress.set("%s", text) })
 }
 
 // announce writes the report of a finding before it is shrunk, which can take minutes.

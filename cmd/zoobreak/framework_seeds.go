@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"math"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
@@ -56,4 +57,5 @@ func (t *frameworkTest) pass(x *regression.Result) {
 	for _, line := range p.Lines {
 		fmt.Fprintln(&r.report, line)
 	}
+	printCode(&r.report, x.Seeds.Code, math.MaxInt)
 }

@@ -43,7 +43,6 @@ type huntFlags struct {
 	shard    string
 	result   string
 	junit    string
-	cover    bool
 
 	test testFlags
 	set  settings.Resolved // see takeSettings
@@ -96,7 +95,6 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 	c.Flags().StringVar(&f.shard, "shard", "", "run only part `I/N` of the seeds, such as 2/4; implies --keep-going; use with --result")
 	c.Flags().StringVar(&f.result, "result", "", "write the full result to this `file`, for merge")
 	c.Flags().StringVar(&f.junit, "junit", "", "write a JUnit report to this `file`")
-	c.Flags().BoolVar(&f.cover, "cover", false, "measure code coverage, report it, and let it guide a strategy; builds an instrumented worker")
 	addTier(c)
 	return takesPlans(takesProgram(c), &f.test)
 }
@@ -154,7 +152,7 @@ func (f *huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Confi
 	if err != nil {
 		return cfg, test, err
 	}
-	if test != nil && f.cover {
+	if test != nil && f.set.Cover && c.Flags().Changed("cover") {
 		return cfg, test, usage("--cover: for the coverage of the test %s, run it with go test -cover", test.Name)
 	}
 	f.set.KeepGoing = f.set.KeepGoing || bare
@@ -176,7 +174,7 @@ func (f *huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Confi
 		cfg.Pool, err = testPool(f.set.Workers, test)
 		return cfg, test, err
 	}
-	if cfg.Pool, cfg.Code, err = f.pool(c); err == nil && f.all {
+	if cfg.Pool, cfg.Code, err = f.pool(c, hunted); err == nil && f.all {
 		cfg.Pool.CPULimit = hungAfter
 	}
 	return cfg, test, err
@@ -295,7 +293,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 		return internal(err)
 	}
 	p.awaitFirstSeed(cfg)
-	summary, found, err := campaign.Hunt(ctx, cfg)
+	summary, found, err := f.huntAndCover(ctx, cfg, func(text string) { fmt.Fprintln(c.ErrOrStderr(), "zoobreak:", text) })
 	p.endWait()
 	if p.verbose && !p.json {
 		p.starts(cfg.Pool.Starts())

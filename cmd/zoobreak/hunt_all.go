@@ -27,8 +27,8 @@ func (f *huntFlags) defaultsOfAll(c *cobra.Command) {
 	if f.set.Seeds == "" && f.set.Origin("for").Name == "" {
 		f.set.For = time.Minute
 	}
-	if !c.Flags().Changed("cover") {
-		f.cover = true
+	if f.set.Origin("cover").Name == "" && !c.Flags().Changed("cover") {
+		f.set.Cover = true
 	}
 }
 

@@ -28,6 +28,7 @@ type Settings struct {
 	KeepGoing, NoNeighbors bool
 
 	Packages []string
+	Cover    bool
 	Verbose  bool
 }
 
@@ -173,6 +174,11 @@ var Rows = []Row{
 		Name: "packages", Help: "the installed Java or Python packages under test",
 		Affects: Reports, Needs: RealProcesses,
 		field: func(s *Settings) value { return names{&s.Packages, checkPackage} },
+	},
+	{
+		Name: "cover", Help: "measure code coverage, and list the error handling that no run reached",
+		Affects: Hunt,
+		field: func(s *Settings) value { return toggle{&s.Cover} },
 	},
 	{
 		Name: "verbose", Short: "v", Help: "print findings in full, with counts and the results matrix",

@@ -20,6 +20,8 @@ type configPrivate = private.Field[configMethods]
 type configMethods struct {
 	// CanaryForPass is for a caller that shows the canary only with a pass. A hunt of seeds then plants it last, if nothing has failed.
 	CanaryForPass bool
+	// Ran, if set, gets the request of each run that a seed makes. It may be called concurrently.
+	Ran func(worker.Request)
 }
 
 // seedRun is the run that stands for a seed.

@@ -133,10 +133,18 @@ func (x *plannedSeed) judge(t planner.Try, isFirst bool) (run judgedRun, err err
 		q.Output, q.Trace, q.CrashPoints, q.States, q.Code = false, false, false, false, false
 	}
 	private.Of(&q).Purpose = planner.Search
-	if run.Answer, err = x.config.Pool.Ask(q); err == nil {
+	if run.Answer, err = x.ask(q); err == nil {
 		run.Outcome, err = confirmDefects(x.config.Pool.RunFresh, q, run.Outcome, x.config.Accept)
 	}
 	return run, err
+}
+
+func (r *seeds) ask(q worker.Request) (worker.Answer, error) {
+	a, err := r.config.Pool.Ask(q)
+	if ran := private.Of(r.config).Ran; ran != nil && err == nil {
+		ran(q)
+	}
+	return a, err
 }
 
 // draw returns the plan of a try that has one. A branch takes a run, and only a worker runs Go guests.
@@ -180,7 +188,7 @@ func (r *seeds) runToObserve(s *scenarios.Scenario, like worker.Request, t plann
 		return observation{}, err
 	}
 	q.Plan, q.Bugs, private.Of(&q).Purpose = p.Compact(), nil, planner.Observe
-	a, err := r.config.Pool.Ask(q)
+	a, err := r.ask(q)
 	if err == nil {
 		a.Outcome, err = confirmDefects(r.config.Pool.RunFresh, q, a.Outcome, r.config.Accept)
 	}

@@ -61,7 +61,8 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 	x.write("src/test/java/TasksTest.java", test)
 	x.expect(commandOf(t, javaTutorial, "mvn test -D"), 0, "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0")
 
-	x.write("src/test/java/TasksTest.java", strings.TrimSuffix(test, "}\n")+"\n"+code[2]+"}\n")
+	test = strings.TrimSuffix(test, "}\n") + "\n" + code[2] + "}\n"
+	x.write("src/test/java/TasksTest.java", test)
 	require.Contains(t, document(t, javaTutorial), "\n    mvn test\n")
 	out, exit := x.sh("mvn test")
 	require.Equal(t, 1, exit, out)
@@ -70,11 +71,27 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 	require.NotNil(t, replay, out)
 	x.expect(replay[1], 1, "aTaskHasOneWorker")
 
-	x.write("src/main/java/Tasks.java", patched(t, service, blocksOf(t, javaTutorial, "diff")[0]))
+	diffs := blocksOf(t, javaTutorial, "diff")
+	service, test = patched(t, service, diffs[0]), patched(t, test, diffs[1])
+	x.write("src/main/java/Tasks.java", service)
+	x.write("src/test/java/TasksTest.java", test)
 	out, exit = x.sh("mvn test")
 	require.Equal(t, 0, exit, out)
 	require.Contains(t, out, "everyTaskIsDone")
 	require.Contains(t, out, "1 saved plan and ", "the saved plan runs too")
+	require.Regexp(t, `calls of which \d+ succeeded`, out)
+
+	t.Run("cover", func(t *testing.T) {
+		slowtest.LongOnly(t, "it hunts twice more, with JaCoCo")
+		x.write("src/main/java/Tasks.java", strings.TrimSuffix(service, "}\n")+code[3]+"}\n")
+		edits := strings.NewReplacer("new Tasks(zk);", "new Tasks(zk); tasks.start();", `task" + round`, `task" + System.currentTimeMillis()`)
+		x.write("src/test/java/TasksTest.java", edits.Replace(test))
+		cover := "rm -rf zoobreak-plans; " + commandOf(t, javaTutorial, "mvn test -Dzoobreak.cover")
+		out, _ := x.sh(cover + " -Dzoobreak.seeds=1")
+		requireShown(t, blocksOf(t, javaTutorial, "text")[1], out)
+		out, _ = x.sh(cover + " -Dzoobreak.seeds=4 -Dzoobreak.with=kills")
+		require.Contains(t, out, ".exec  2 of 2")
+	})
 }
 
 func TestMavenRunsEachKindOfTest(t *testing.T) {

@@ -97,6 +97,17 @@ func TestKeepingATestWithPytest(t *testing.T) {
 	pytest := inVenv + shown(t, "    pytest")
 	x.keepsTheTest("examples/tests/pytest", "registry.py", pytest, pytest,
 		"AssertionError: assert [] == ['a']", "zoobreak-plans/test_registry/test_stays_registered")
+
+	x.write("test_registry.py", example+blocksOf(t, keepingPage, "python")[1])
+	cover := inVenv + commandOf(t, keepingPage, "pytest -k")
+	out, _ := x.sh(cover + " --zoobreak-seeds=1")
+	requireShown(t, blocksOf(t, keepingPage, "text")[0], out)
+	require.Regexp(t, `calls? of which \d+ succeeded`, out)
+	t.Run("kills", func(t *testing.T) {
+		slowtest.LongOnly(t, "it runs ten seeds twice")
+		out, _ := x.sh(cover + " --zoobreak-with=kills")
+		require.Contains(t, out, "  2 of 2")
+	})
 }
 
 func TestKeepingATestWithNode(t *testing.T) {

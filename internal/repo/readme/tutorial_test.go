@@ -39,6 +39,11 @@ func TestTheTutorial(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, plans, 1)
 
-	require.Contains(t, run(patched(t, service, diffs[1]), commandOf(t, page, "go test -v"), true), "every task is done")
+	test = patched(t, test, diffs[2])
+	require.Regexp(t, `calls of which \d+ succeeded(?s:.*)every task is done`, run(patched(t, service, diffs[1]), commandOf(t, page, "go test -v"), true))
 	require.Contains(t, run(service, "go test", false), filepath.Base(plans[0]), "the saved plan fails when the bug returns")
+
+	test = strings.Replace(test, "if round < 10 {", "if round == 0 {\nmaster.Announce()\n}\nif round < 10 {", 1)
+	covered := run(patched(t, service, diffs[1])+code[3], commandOf(t, page, "go test -v -cover")+" -short", true)
+	requireShown(t, blocksOf(t, page, "text")[1], covered)
 }

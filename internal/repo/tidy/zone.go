@@ -44,6 +44,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/host/container", "reads the files of unpacked images"},
 	{"internal/host/container/compose", "reads Compose files and the environment"},
 	{"internal/host/container/store", "pulls and unpacks images"},
+	{"internal/host/cover", "writes real files, and starts the tools that merge them"},
 	{"internal/host/guestfs", "is called by the goroutines of guests, and maps memory by system calls"},
 	{"internal/host/readset", "sums real files"},
 	{"zootest/internal/testcache", "reads the logs of workers"},

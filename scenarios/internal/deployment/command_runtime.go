@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/cover"
 	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
@@ -47,6 +48,7 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	if d.options.Launcher == nil {
 		d.options.Archives.apply(role.Name, p, &d.plan.Rules, spec.Index > 0)
 		d.warnOfDebugger(p)
+		cover.Instrument(p)
 	}
 	p.WarmsUp = d.warmsUp() && slices.Contains(d.scenario.System.CalledRoles(), role.Name)
 	c := d.config(spec, role, p)
@@ -196,6 +198,7 @@ func (d *Deployment) Err() error { return d.failure }
 func (d *Deployment) Teardown() bool {
 	for i, g := range d.guests {
 		g.Close()
+		cover.Collect(g)
 		d.options.Archives.collect(d.roles[i], g.TempFile)
 	}
 	d.dumpArchives()

@@ -52,6 +52,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -323,6 +324,39 @@ public final class Zoobreak {
 
     /** Meets that deadline. */
     public static void happened(String name, String id) { declare("happened", quote(name), quote(text(id))); }
+
+    /** A call that returns a value. */
+    public interface Query<T, E extends Exception> { T get() throws E; }
+
+    /** A call that returns nothing. */
+    public interface Action<E extends Exception> { void run() throws E; }
+
+    /** Makes a call that may throw an exception only because of a fault. Any other is a finding. The exception is passed on. */
+    public static <T, E extends Exception> T attempt(String name, Query<T, E> call) throws E {
+        String key = join(quote(name), Attempts.NEXT.getAndIncrement());
+        declare("attempt", key);
+        try {
+            T result = call.get();
+            declare("attempt-ok", key);
+            return result;
+        } catch (Exception e) {
+            declare("attempt-failed", key, prose(e));
+            throw e;
+        }
+    }
+
+    /** Does the same for a call that returns nothing. */
+    public static <E extends Exception> void attempt(String name, Action<E> call) throws E {
+        attempt(name, () -> {
+            call.run();
+            return null;
+        });
+    }
+
+    /** The JVMs of a host share their output, so each begins its ids at another number. */
+    private static final class Attempts {
+        static final AtomicLong NEXT = new AtomicLong(System.nanoTime() * 1000);
+    }
 
     /** Opens a client of one server. */
     public interface Connect<C> { C to(String host) throws Exception; }
@@ -712,6 +746,7 @@ public final class Zoobreak {
             "keep-going",
             "no-neighbors",
             "packages",
+            "cover",
             "verbose",
         };
 

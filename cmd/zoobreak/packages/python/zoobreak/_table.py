@@ -56,6 +56,8 @@ SETTINGS = {
         "", "run only the exact saved plans, and no plans near them"),
     "packages": (
         "names", "the installed Java or Python packages under test"),
+    "cover": (
+        "", "measure code coverage, and list the error handling that no run reached"),
     "verbose": (
         "", "print findings in full, with counts and the results matrix"),
 }

@@ -31,6 +31,7 @@ final class SettingNames {
         "keep-going",
         "no-neighbors",
         "packages",
+        "cover",
         "verbose",
     };
 

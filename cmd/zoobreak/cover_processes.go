@@ -1,0 +1,161 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+
+	"github.com/zoobreak/zoobreak/internal/host/cover"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
+)
+
+// coverageFolder, below --out, has the data files. In the project they would change the runs of a program that lists it.
+const coverageFolder = "coverage"
+
+// coversProcesses reports whether the setting cover is about the user's programs, and not about zoobreak's own code.
+func (f huntFlags) coversProcesses(hunted []*scenarios.Scenario) bool {
+	return f.set.Cover && !f.all && slices.ContainsFunc(hunted, hasUsersPrograms)
+}
+
+func hasUsersPrograms(s *scenarios.Scenario) bool {
+	d, _ := source(s)
+	return d.Scenario != nil && len(commandsOf(s)) > 0
+}
+
+func commandsOf(s *scenarios.Scenario) (all []*scenarios.Command) {
+	roles := s.Roles
+	if s.Service != nil {
+		roles = slices.Concat(roles, s.Service.Roles)
+	}
+	for _, r := range roles {
+		if r.Command != nil {
+			all = append(all, r.Command)
+		}
+	}
+	return all
+}
+
+// huntAndCover is campaign.Hunt. If that finds nothing, it repeats the runs to measure their coverage, and announces that first.
+func (f huntFlags) huntAndCover(ctx context.Context, cfg campaign.Config, announce func(string)) (campaign.Summary, []campaign.Found, error) {
+	if !f.coversProcesses(cfg.Scenarios) {
+		return campaign.Hunt(ctx, cfg)
+	}
+	var mu sync.Mutex
+	var runs []worker.Request
+	private.Of(&cfg).Ran = func(q worker.Request) {
+		mu.Lock()
+		defer mu.Unlock()
+		runs = append(runs, worker.Request{Scenario: q.Scenario, Seed: q.Seed, Plan: q.Plan, Sample: true})
+	}
+	summary, found, err := campaign.Hunt(ctx, cfg)
+	if err != nil || ctx.Err() != nil || summary.Findings > 0 {
+		return summary, found, err
+	}
+	announce(fmt.Sprintf("repeating %s to measure their coverage", count(len(runs), "run")))
+	results, err := f.measure(ctx, cfg.Scenarios, runs)
+	if err == nil && len(results) == 0 {
+		err = errors.New("no JVM or Python was measured; one in a container, or a Python with -E, -I or -S, cannot be")
+	}
+	if err != nil {
+		results = []cover.Result{{Language: "Java and Python", Err: err}}
+	}
+	summary.Code = codeCoverageOf(results)
+	return summary, found, nil
+}
+
+func (f huntFlags) measure(ctx context.Context, hunted []*scenarios.Scenario, runs []worker.Request) ([]cover.Result, error) {
+	target, name := f.coverTarget(hunted)
+	dir := filepath.Join(f.out, coverageFolder)
+	if err := cmp.Or(campaign.MakeOut(f.out), os.MkdirAll(dir, 0o777)); err != nil {
+		return nil, err
+	}
+	session, err := cover.Begin(ctx, target)
+	if err != nil {
+		return nil, err
+	}
+	defer session.Close()
+	if !session.IsFutile() {
+		if err := repeatRuns(ctx, runs, f.set.Workers, session.Env()); err != nil {
+			return nil, err
+		}
+	}
+	return session.Results(ctx, dir, name), nil
+}
+
+// coverTarget also returns a name that is the same for each hunt of one test, so that new data replaces the old.
+func (f huntFlags) coverTarget(hunted []*scenarios.Scenario) (t cover.Target, name string) {
+	identity := ""
+	for _, s := range hunted {
+		t.Packages = append(t.Packages, settingsOf(s).Packages...)
+		identity += s.Name
+		for _, c := range commandsOf(s) {
+			dir, _ := filepath.Abs(c.Dir) // without a working directory no source is found
+			t.Commands, t.Dirs = append(t.Commands, c.Args[:min(len(c.Args), 1)]...), append(t.Dirs, dir)
+			identity += fmt.Sprint(c.Args)
+		}
+	}
+	if f.test.name != "" {
+		identity = f.test.name + f.test.folders[0]
+	}
+	return t, fmt.Sprintf("zoobreak-%.6x", sha256.Sum256([]byte(identity)))
+}
+
+// repeatRuns ignores the outcomes. It returns when the workers have ended, and so have written all their data.
+func repeatRuns(ctx context.Context, runs []worker.Request, workers int, env string) error {
+	pool, err := newPool(workers, env)
+	if err != nil {
+		return err
+	}
+	defer pool.Close()
+	defer context.AfterFunc(ctx, pool.Interrupt)()
+	pool.NoAudits = true
+	queue := make(chan worker.Request, len(runs))
+	for _, q := range runs {
+		queue <- q
+	}
+	close(queue)
+	errs := make([]error, workers)
+	var wg sync.WaitGroup
+	for i := range workers {
+		wg.Go(func() {
+			for q := range queue {
+				if _, errs[i] = pool.Run(q); errs[i] != nil {
+					return
+				}
+			}
+		})
+	}
+	wg.Wait()
+	return cmp.Or(errs...)
+}
+
+func codeCoverageOf(results []cover.Result) *reports.CodeCoverage {
+	code := &reports.CodeCoverage{}
+	for _, r := range results {
+		row := reports.PackageCoverage{Path: r.Language, ErrorBranches: len(r.Handlers), DataFile: r.DataFile}
+		if r.Err != nil {
+			row.NoSource, row.DataFile = r.Err.Error(), ""
+		}
+		for _, h := range r.Handlers {
+			if h.Entered {
+				row.ErrorBranchesReached++
+				continue
+			}
+			code.Unreached = append(code.Unreached, reports.ErrorBranch{
+				Package: r.Language, File: h.File, Line: h.Line, Function: h.Function, Code: h.Code, FunctionRan: h.FunctionRan,
+			})
+		}
+		code.Packages = append(code.Packages, row)
+	}
+	return code
+}

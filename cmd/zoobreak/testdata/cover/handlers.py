@@ -1,0 +1,24 @@
+"""It never ends by itself."""
+import threading
+import time
+
+
+def parse(text):
+    try:
+        return int(text)
+    except KeyError:  # never, although Python evaluates this line
+        return 1
+    except ValueError:
+        pass
+
+
+def unused():
+    try:
+        parse("1")
+    except (OSError, EOFError):  # never
+        raise
+
+
+threading.Thread(target=parse, args=["x"]).start()
+print("zoobreak: always runs true")
+time.sleep(999)

@@ -1,0 +1,51 @@
+package processes
+
+import (
+	"maps"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+)
+
+// Project is the user's sources in the languages of the JVM, as call sites find them.
+type Project struct{ sources sources }
+
+// ProjectOf searches the projects of some absolute directories, and that of the working directory.
+func ProjectOf(dirs []string) *Project {
+	p := &Project{}
+	for _, dir := range dirs {
+		p.sources.addDirectory(dir)
+	}
+	p.sources.index()
+	return p
+}
+
+// Find returns the path from the working directory of a file such as "org/example/Lock.java", or "".
+func (p *Project) Find(pkg, file string) string {
+	return p.sources.shown(p.sources.findJava(history.Site{File: file, Package: pkg}))
+}
+
+var typeDeclaration = regexp.MustCompile(`\b(?:class|interface|enum|record|object)\s+([A-Z]\w*)`)
+
+// ClassPatterns returns names with wildcards that match at least all classes of the project.
+func (p *Project) ClassPatterns() (all []string) {
+	for _, name := range slices.Sorted(maps.Keys(p.sources.byName)) {
+		for _, file := range p.sources.byName[name] {
+			text, _ := os.ReadFile(file) // one that cannot be read declares nothing
+			if m := packageClause.FindSubmatch(text); m != nil {
+				all = append(all, string(m[1])+".*")
+				continue
+			}
+			all = append(all, strings.TrimSuffix(name, path.Ext(name))+"*")
+			for _, m := range typeDeclaration.FindAllSubmatch(text, -1) {
+				all = append(all, string(m[1])+"*")
+			}
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
