@@ -115,7 +115,6 @@ func (r *TestReport) Take() []history.ProcessFailure {
 	if report == nil || all == nil {
 		return all
 	}
-	report.Message = declaredMessage(report, all)
 	for i, f := range all {
 		if frames.ParseError(f.Test.Message).Type == frames.ParseError(report.Message).Type {
 			about = i

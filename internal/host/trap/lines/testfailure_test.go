@@ -56,3 +56,13 @@ func TestAnExitFailsATestThatHasBegunAndNotEnded(t *testing.T) {
 	require.False(t, late.HasDeclared())
 	require.False(t, program.HasDeclared())
 }
+
+func TestAnExceptionOfPytestMayHaveAnyName(t *testing.T) {
+	var r TestReport
+	r.Declare(testFailed+"test_a ConnectionLoss %", 1)
+	for _, line := range []string{"___ test_a ___", "E   NodeExistsError", "During handling of the above exception:", "E   kazoo.ConnectionLoss"} {
+		r.Read(line, 1)
+	}
+	require.Equal(t, "kazoo.ConnectionLoss", r.Failed().Message)
+	require.Equal(t, "NodeExistsError", r.Take()[0].Test.Cause)
+}

@@ -132,5 +132,6 @@ func (r *TestReport) reported() *history.FailedTest {
 		}
 	}
 	test.Cause = causeOfFailure(test.Message, r.lines)
+	test.Message = declaredMessage(test, r.declared) // stored signatures have the cause from before this
 	return test
 }
