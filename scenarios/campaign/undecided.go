@@ -86,7 +86,19 @@ func (u Undecided) Lines() []string {
 	if u.Failure != nil {
 		lines = append(lines, fmt.Sprintf("  Symptom:  %s: %.300s", u.Failure.Rule, u.Failure.Message))
 	}
+	if u.Limit.Kind == history.OutsideSimulation {
+		lines = append(lines, realProcessSteps...)
+	}
 	return lines
+}
+
+// realProcessSteps are for a library whose goroutine from init cannot be turned off.
+var realProcessSteps = []string{
+	"  Such a goroutine serves all guests at once, so it cannot share the clock, the pauses or the kill of one. In a real process it does:",
+	"    1. Move the program's function into a main package, such as ./cmd/client. Drop p.Dial, and loop forever in place of p.Running().",
+	`    2. Replace p.Servers() with strings.Split(os.Getenv("ZOOKEEPER"), ",").`,
+	`    3. Print each declaration as a line, such as fmt.Println("zoobreak: acquired"); docs/checks.md lists them.`,
+	"    4. go build -o client ./cmd/client && zoobreak hunt -- ./client",
 }
 
 // limitNotes are the caveats of a finding whose run has also reached limits. They give no remedy: a library often only
