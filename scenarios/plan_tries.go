@@ -47,6 +47,7 @@ func (moduleMethods) OutlineOf(s *Scenario, p *Plan) planner.Outline {
 	atClass := func(c fault.Clause) bool { return patterns.IsDrawn(c) && caveats.IsNumbered(c.Request) }
 	return planner.Outline{
 		Exists: true, AtEnsemble: p.AimsAtZooKeeper, AtClasses: slices.ContainsFunc(p.Faults, atClass),
+		AtRecovery:               slices.ContainsFunc(p.Faults, patterns.AimsAtRecovery),
 		AtTriggers:               s.aimsTriggers(p) && s.aimWorld(p).DependsOnPrograms(p.Faults) || slices.ContainsFunc(p.Faults, lostreply.IsFault),
 		ClientsFollowLateServers: s.startsServersLate(p) && s.systemKind().guestClients, MayBranchWarm: s.mayBranchWarm(p),
 	}

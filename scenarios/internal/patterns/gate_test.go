@@ -78,7 +78,7 @@ func TestEveryRunKeepsTheLimitsOfItsTest(t *testing.T) {
 			require.Equal(t, passed, g.Pass(seed, passed))
 			for _, c := range passed {
 				servers, clients := c.Who.Named()
-				require.True(t, c.At <= g.Until && (!c.Waits() || c.Before == g.Until), c)
+				require.True(t, c.At <= g.Until && (!c.Waits() || 0 < c.Before && c.Before <= g.Until), c)
 				require.True(t, c.For <= g.LongestOutage && (!c.Scaled || c.AtMost == g.LongestOutage), c)
 				require.NotEqual(t, g.Excluded[0], c.Kind)
 				require.False(t, slices.Contains(servers, 4) || slices.Contains(clients, 1), c)

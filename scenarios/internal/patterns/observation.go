@@ -28,6 +28,9 @@ type Observation struct {
 	// Writes are those of an existing test whose replies can be lost, if the run has WatchedWrites.
 	Writes        []lostreply.Target `json:"writes,omitempty"`
 	WatchedWrites bool               `json:"watched_writes,omitempty"`
+	// Uses are the requests after Started, in such a run too. Recovery has those that only a recovery sends: see WithRecovery.
+	Uses     []caveats.Use `json:"uses,omitempty"`
+	Recovery []caveats.Use `json:"recovery,omitempty"`
 
 	// ZooKeeperUsers are the user's servers that have dialed ZooKeeper.
 	ZooKeeperUsers []int `json:"zookeeper_users,omitempty"`

@@ -27,10 +27,10 @@ func provokeRecoveries(d *Draft) {
 	}
 }
 
-// DrawObserving is Draw for a run that other plans aim by. Its pattern is Recoveries, or none.
+// DrawObserving is Draw for a run that other plans aim by. Its pattern is Recoveries, Reconnects, or none.
 func (s *System) DrawObserving(seed uint64, pattern string) Drawn {
-	if pattern == Recoveries {
-		return s.draw(seed, custom, recoveries)
+	if pattern == Recoveries || pattern == Reconnects {
+		return s.draw(seed, custom, byName[pattern])
 	}
 	drawn := s.draw(seed, custom)
 	if s.Thorough && s.UsesZooKeeper { // to see the requests of tasks that run once a minute

@@ -32,6 +32,8 @@ type Pattern struct {
 	reach   reach // how late and how long the contract lets its faults be
 	// turnsOf names a former pattern whose seeds this one has taken, so that all other seeds keep their plans.
 	turnsOf string
+	// further, if set, has turns under the same name, at seeds that this pattern leaves.
+	further *Pattern
 }
 
 // OwnRun says when a seed makes the run of a pattern. That run keeps the custom faults, because a test may rely on having them.

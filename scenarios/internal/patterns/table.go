@@ -140,6 +140,7 @@ func init() {
 		}
 	}
 	byName[""], byName[recoveries.Name] = custom, recoveries
+	byName[reconnects.Name], longCut.further = reconnects, longCutInRecovery
 	byName["slow-ensemble"] = slowLeader // stored plans have this name, and the gate must keep the fault in their neighbors
 }
 
@@ -161,8 +162,16 @@ func (s *System) Due(seed uint64, name string) bool {
 	if p == nil || p.Alone == nil {
 		return false
 	}
-	_, due := s.turn(p, seed)
+	_, due := s.turn(s.variantAt(p, seed), seed)
 	return due
+}
+
+// variantAt returns what draws for a pattern at a seed, if anything does.
+func (s *System) variantAt(p *Pattern, seed uint64) *Pattern {
+	if _, due := s.turn(p, seed); !due && p.further != nil {
+		return p.further
+	}
+	return p
 }
 
 // DrawAlone is Draw for the run of a pattern that is due.
@@ -170,7 +179,7 @@ func (s *System) DrawAlone(seed uint64, name string) Drawn {
 	if name == faultFree.Name {
 		return s.draw(seed)
 	}
-	return s.draw(seed, custom, byName[name])
+	return s.draw(seed, custom, s.variantAt(byName[name], seed))
 }
 
 // Tests reports whether some faults make the run of a pattern worth its time. The gate may have removed its own.

@@ -45,6 +45,7 @@ type Outline struct {
 	// AtClasses and AtTriggers say that its faults wait for requests, or for other events that the programs may lack.
 	AtClasses  bool `json:"at_classes,omitempty"`
 	AtTriggers bool `json:"at_triggers,omitempty"`
+	AtRecovery bool `json:"at_recovery,omitempty"` // they wait for requests that only a recovery sends
 	AtEnsemble bool `json:"at_ensemble,omitempty"` // see Run.OfEnsemble
 	// ClientsFollowLateServers and MayBranchWarm say that Try.Cluster and Try.Root may let it share more of its start.
 	ClientsFollowLateServers bool `json:"clients_follow_late_servers,omitempty"`
@@ -74,7 +75,7 @@ func (p *Planner) Next() (Try, bool) {
 		if missing != nil {
 			return *missing, true
 		}
-		if o.Exists && t.Aim == nil && !t.OfRoot && (o.AtClasses || o.AtTriggers) {
+		if o.Exists && t.Aim == nil && !t.OfRoot && (o.AtClasses || o.AtTriggers || o.AtRecovery) {
 			seen, missing := p.ofRoot(o, t.Cluster)
 			if missing != nil {
 				return *missing, true
@@ -107,14 +108,18 @@ func (p *Planner) ofRoot(o Outline, cluster *patterns.Observation) (seen pattern
 		return seen, &t
 	}
 	t.Pattern, t.Aim = patterns.Recoveries, &seen
-	if !o.AtClasses || !seen.Complete {
+	merge := seen.With
+	if o.AtRecovery {
+		t.Pattern, merge = patterns.Reconnects, seen.WithRecovery
+	}
+	if !o.AtClasses && !o.AtRecovery || !seen.Complete {
 		return seen, nil
 	}
 	recovered, known := p.observed[t.Run]
 	if !known && p.outline(t).Exists {
 		return seen, &t
 	}
-	return seen.With(recovered), nil
+	return merge(recovered), nil
 }
 
 // Learn takes what the run of a try has shown.

@@ -71,6 +71,9 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 	if w.options.Observing.Writes {
 		o.WatchedWrites, o.Writes = true, w.deployment.WriteTargets()
 	}
+	if w.requests != nil && w.options.Observing.Unguarded {
+		o.Uses = w.requests.UsesAfter(w.sim.ArmedAt().Add(time.Duration(patterns.Started)))
+	}
 	if w.gate != nil && w.options.Observing.Unguarded {
 		o.Unguarded = w.gate.Unguarded()
 	}
