@@ -29,6 +29,7 @@ var ofRuns = append([]Named{
 	{"process-crash", "A process neither crashes nor fails before it is told to stop."},
 	{"background-crash", "No uncaught exception ends a thread, and no worker process crashes."},
 	{"lost-reply", "When the reply to a write is lost, a function either has its usual effect and result, or reports the lost connection."},
+	{"busy-thread", "A thread blocks or sleeps between two tries."},
 	{"process-hang", "A process ends after SIGTERM, or by itself if it must finish."},
 	{"process-fail", "A process never declares a failure."},
 	{"assert-always", "The condition of an \"always\" assertion is true each time."},

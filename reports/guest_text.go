@@ -127,6 +127,8 @@ func failureText(x *history.ProcessFailure) string {
 
 func groupText(kind history.FactKind, g *history.Group) string {
 	switch {
+	case kind == history.Spinning && g.Thread != "":
+		return fmt.Sprintf("has been spinning in its thread %q", g.Thread)
 	case kind == history.Spinning:
 		return fmt.Sprintf("loops without blocking at %s", g.Top())
 	case kind == history.StackPrinted:

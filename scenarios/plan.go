@@ -82,6 +82,8 @@ type Plan struct {
 	Driven driver.Options `json:"driven,omitzero"`
 	// Root, if set, is the start-up that the plan shares with others. Noise and Mixed then hold from its end.
 	Root *resolved.Root `json:"root,omitempty"`
+	// Packages are the installed ones that slow threads treat as the user's own code.
+	Packages []string `json:"packages,omitempty"`
 	// LeanJVM says that Java programs get options and a class path which make them cheaper to run, and change their system calls.
 	LeanJVM bool `json:"lean_jvm,omitempty"`
 	// LocalServer gives a test without an ensemble a ZooKeeper at localhost:2181, unless it has started its own there.

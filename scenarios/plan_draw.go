@@ -103,6 +103,9 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 	if private.Of(s).Thorough {
 		s.addThoroughSettings(p)
 	}
+	if s.System != nil && slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return c.Kind == fault.SlowThread }) {
+		p.Packages = s.System.Packages
+	}
 	s.drawRoot(kind, p, settings)
 	return p
 }

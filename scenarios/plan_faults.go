@@ -50,6 +50,7 @@ func (s *Scenario) describe(system *patterns.System, p *Plan) *patterns.System {
 	system.Threads = private.Of(s).Threads
 	if system.Threads || system.Thorough {
 		system.Threaded = s.threadedHosts(p)
+		system.EndlessStartup = p.hasNoService() && !slices.ContainsFunc(s.Roles, Role.marksItsTest)
 	}
 	return system
 }

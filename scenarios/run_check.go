@@ -47,7 +47,7 @@ func (set *CheckerSet) guestEndedRun(log *history.Log) bool {
 // needNoEnd names the checkers whose violations of safety no later event can undo.
 var needNoEnd = []string{
 	"belief", "effects", "fenced-effects", "phantom", "lock", "grants", "tokens", "declarations", "barriers", "items",
-	"always", "attempt", "leaders", "states", "linear-register", runchecks.BackgroundCrash,
+	"always", "attempt", "leaders", "states", "linear-register", runchecks.BackgroundCrash, runchecks.BusyThread,
 }
 
 // checkHistory returns the results of the scenario's and the service's checkers. Unasked has those whose rules are optional.

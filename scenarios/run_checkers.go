@@ -73,6 +73,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 	}
 	if set.kind.commands {
 		set.service = append(set.service, optional.Checker{Checker: runchecks.Background(s.signatureRoles(p))})
+		set.service = append(set.service, optional.Checker{Checker: runchecks.BusyThreads(s.signatureRoles(p))})
 		set.always = append(set.always, runchecks.Processes(p.rules(), s.System.Dependencies(), s.signatureRoles(p)))
 	}
 	if service.Watch != nil {

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -34,4 +35,9 @@ func (set *CheckerSet) allowForNoDelay(log *history.Log, out *outcome.Outcome) {
 	withoutFaults.Faults = nil
 	withoutFaults.Settle(0)
 	out.Verdict, out.Reason = withoutFaults.Verdict, withoutFaults.Reason
+}
+
+// marksItsTest reports whether the role runs one of our libraries for existing tests, which declare where the test begins.
+func (r Role) marksItsTest() bool {
+	return r.Command != nil && slices.ContainsFunc(r.Command.Args, func(arg string) bool { return arg == "zoobreak.SimulatedTest" || arg == "--zoobreak-inner" })
 }

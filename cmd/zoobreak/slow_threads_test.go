@@ -108,3 +108,15 @@ func TestSlowThreadsInAnyProcess(t *testing.T) {
 		require.Contains(t, l.huntRace(1, "--seeds=1..40", "--with=thorough"), "(slowthread)")
 	}
 }
+
+func TestAWholePoolIsLateAndAnAssertionInAThreadFails(t *testing.T) {
+	l := enterRaces(t, "/usr/bin/javac", "java", "-cp", "classes", "example.zookeeper.util.Pool")
+	if l == nil {
+		return
+	}
+	l.shell("/usr/bin/javac -d classes Pool.java")
+	report := l.huntRace(1, "--no-ensemble", "--with=threads", "--seeds=1..100", "--shrink=0")
+	require.Regexp(t, `(?s)rule background-crash.*ready without a value.*deterministic, replayed 1 of 1`, report)
+	l.program = append(l.program, "careful")
+	require.Regexp(t, `Threads were late at [1-9]\d* of the \d+ points`, l.huntRace(0, "--no-ensemble", "--with=threads", "--seeds=1..8"))
+}

@@ -131,7 +131,7 @@ func printScope(w io.Writer, s campaign.Summary) {
 
 // printAimed says which steps of a recipe have met which caveats, and which races were run.
 func printAimed(w io.Writer, s campaign.Summary, verbose bool) {
-	for _, line := range slices.Concat(caveats.Lines(s.Aimed, verbose), races.Lines(s.Orders, verbose), lostreply.Lines(s.Writes, verbose)) {
+	for _, line := range slices.Concat(caveats.Lines(s.Aimed, verbose), races.Lines(s.Orders, verbose), regression.ThreadLines(s, verbose), lostreply.Lines(s.Writes, verbose)) {
 		printable.Fprintf(w, "%s\n", line)
 	}
 }

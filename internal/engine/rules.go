@@ -53,7 +53,7 @@ type Rules struct {
 	ArchivePerTest      bool // each JUnit test has the class-data archive of a training run of its own
 	EditsKeepPath       bool // a plan shows its saved PATH even after an edit, and so shares no start-up with the seeds
 	TriggersInStartup   bool // a request triggers its fault before the start-up ends, and not just after that in the same instant
-	// SpinningUnnoticed neither records a thread that polls without ever waiting, nor slows it down apart from its host.
+	// SpinningUnnoticed schedules a thread that polls without ever waiting like any other, although it is recorded.
 	SpinningUnnoticed bool
 	// NarrowDelays finds the user's code by names alone, seldom lets the delays of threads overlap, and gives virtual threads one carrier.
 	NarrowDelays bool

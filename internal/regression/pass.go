@@ -39,7 +39,7 @@ func (r *Result) Pass() Pass {
 	if r.Verbose {
 		lines = slices.Concat(s.seen(declared.Seen), r.checkedInFull(), accepted, s.excused(), s.tried())
 	}
-	for _, line := range slices.Concat(lines, lostreply.Lines(s.Writes, r.Verbose), NeverHeld(s.Declared), s.searched(), r.gaps()) {
+	for _, line := range slices.Concat(lines, s.threads(r.Verbose), lostreply.Lines(s.Writes, r.Verbose), NeverHeld(s.Declared), s.searched(), r.gaps()) {
 		p.Lines = append(p.Lines, printable.Line(line))
 	}
 	return p

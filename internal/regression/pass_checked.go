@@ -35,7 +35,7 @@ var topics = []topic{
 	{"recovery", []string{"service-recovers"}, ""},
 	{"the final check", []string{"final-check"}, ""},
 	{"reconnects", []string{"clients"}, declared.Reconnected},
-	{"crashes, hangs", []string{"processes", "programs", "background-crash", "test", "run"}, ""},
+	{"crashes, hangs", []string{"processes", "programs", "background-crash", "busy-thread", "test", "run"}, ""},
 }
 
 // mostNames bounds the properties, and the checkers, that one line names.

@@ -172,7 +172,7 @@ var Rows = []Row{
 	},
 	{
 		Name: "packages", Help: "the installed Java or Python packages under test",
-		Affects: Reports, Needs: RealProcesses,
+		Affects: Draws | Reports, Needs: RealProcesses,
 		field: func(s *Settings) value { return names{&s.Packages, checkPackage} },
 	},
 	{

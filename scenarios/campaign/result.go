@@ -118,6 +118,8 @@ type Run struct {
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 	// Orders is that of the outcome.
 	Orders recorded.Orders `json:"orders,omitempty"`
+	// ThreadPoints is that of the outcome.
+	ThreadPoints recorded.Points `json:"thread_points,omitempty"`
 	// Writes is that of the outcome.
 	Writes recorded.WriteSites `json:"writes,omitzero"`
 
@@ -278,6 +280,7 @@ func recordOf(j job, a worker.Answer) Run {
 	}
 	x.recordAsked(j.scenario, out.Faults)
 	x.Patterns, x.Aimed, x.Orders, x.Writes = firedByPattern(out.Faults), out.Aimed, out.Orders, out.Writes
+	x.ThreadPoints = out.ThreadPoints
 	for _, f := range out.Findings() {
 		x.Seen = append(x.Seen, sightOf(f))
 	}

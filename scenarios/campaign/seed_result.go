@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -111,6 +112,7 @@ func addTotals(out, further *outcome.Outcome) {
 	out.Faults = slices.Concat(out.Faults, fired)
 	out.Aimed = caveats.Sum(caveats.Sum(nil, out.Aimed), further.Aimed)
 	out.Orders = races.Sum(races.Sum(nil, out.Orders), further.Orders)
+	out.ThreadPoints = maps.Clone(out.ThreadPoints).Add(further.ThreadPoints)
 	out.Writes = lostreply.Sum(out.Writes, further.Writes)
 	if n := further.Recipes; n != nil {
 		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: n.Properties, Excused: n.Excused})

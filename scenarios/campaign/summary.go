@@ -70,6 +70,8 @@ type Summary struct {
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 	// Orders is the sum of Outcome.Orders.
 	Orders recorded.Orders `json:"orders,omitempty"`
+	// ThreadPoints is the union of Outcome.ThreadPoints.
+	ThreadPoints recorded.Points `json:"thread_points,omitempty"`
 	// Writes is the sum of Outcome.Writes.
 	Writes recorded.WriteSites `json:"writes,omitzero"`
 	// Ledger says what has become of all that went wrong in the runs.
@@ -178,6 +180,7 @@ func (s *Summary) add(x Run, accept []string) {
 	}
 	s.Aimed = caveats.Sum(s.Aimed, x.Aimed)
 	s.Orders = races.Sum(s.Orders, x.Orders)
+	s.ThreadPoints = s.ThreadPoints.Add(x.ThreadPoints)
 	s.Writes = lostreply.Sum(s.Writes, x.Writes)
 	s.judged(x)
 	s.countPatterns(x, reported)

@@ -112,7 +112,7 @@ func mistakeNotes(o *outcome.Outcome) (notes []string) {
 	for _, w := range o.Warnings {
 		switch w.Kind {
 		case history.OptionalRuleBroken:
-			if w.Rule == runchecks.BackgroundCrash {
+			if w.Rule == runchecks.BackgroundCrash || w.Rule == runchecks.BusyThread {
 				notes = append(notes, "In this run "+w.Message)
 			}
 		case history.NoDisk, history.ErrorMayBeHidden, history.FailureIgnored, workload.CallsSuspect, workload.CallsMisfit, runchecks.ServersUnreached, runchecks.LockUnshared:

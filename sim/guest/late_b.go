@@ -72,9 +72,9 @@ func newSyncSite(f runtime.Frame) syncSite {
 	}
 	// The numbers of closures change with an edit.
 	function, _, _ := strings.Cut(path.Base(f.Function), ".func")
-	point := delays.Point{Name: delays.Name(function, stored.Synchronizes, ""), Weight: delays.OfUser}
+	point := delays.Point{Name: delays.Name(function, stored.Synchronizes, ""), Weight: delays.OfUser, Own: true}
 	if strings.Contains(f.File, "@v") || strings.Contains(f.File, "/vendor/") { // another module
-		point.Weight = delays.OfClient
+		point.Weight, point.Own = delays.OfClient, false
 	}
 	line := stored.Line{File: path.Base(f.File), Number: f.Line, Function: function}
 	return syncSite{point, stored.Thread{Action: stored.Synchronizes, Lines: []stored.Line{line}}}

@@ -30,6 +30,12 @@ type Host struct {
 	Held bool
 	// Explains says that the run is for a report, which wants to know what other threads did during a delay.
 	Explains bool
+	// Narrow is engine.Rules.NarrowDelays.
+	Narrow bool
+	// Packages are those that the test has named as its own.
+	Packages []string
+	// Reached has the own points that threads have visited.
+	Reached recorded.Points
 
 	points map[Point]*visits
 	recent []period // the delays of the last second
@@ -38,6 +44,9 @@ type Host struct {
 type visits struct {
 	count  int
 	coming []Delay
+	// gathering is the latest delay that gathers, and until is its end.
+	gathering Delay
+	until     clock.Instant
 }
 
 type period struct {
@@ -56,6 +65,9 @@ type Delay struct {
 	point  Point
 	visit  int
 	yields bool // see givesWay
+	// gathers says that each thread which comes to the point meanwhile waits there too. In a pool of equal threads, the next
+	// would otherwise do what the late one has left undone.
+	gathers bool
 }
 
 // Names reports whether a fault is a slow thread of a process.
@@ -76,6 +88,9 @@ func (h *Host) isDue(e *fault.Entry, now clock.Instant) bool {
 	return now >= h.World.ArmedAt().Add(time.Duration(e.Clause.At))
 }
 
+// grain keeps the lengths of gathered delays readable.
+const grain = 500 * time.Microsecond
+
 // Reach counts a visit. The caller must pass a delay to Begin at this instant. Unless more is set, it need not report the point again.
 func (h *Host) Reach(p Point, now clock.Instant) (d Delay, more bool) {
 	v := h.visitsOf(p)
@@ -84,16 +99,29 @@ func (h *Host) Reach(p Point, now clock.Instant) (d Delay, more bool) {
 		more = more || next.visit > v.count
 		if next.visit == v.count && d.For == 0 && h.isDue(next.entry, now) && !h.givesWay(next, now) && h.affords(next.For, now) {
 			d = next
-			h.recent = append(h.recent, period{until: now.Add(d.For), length: d.For, weight: p.Weight})
 		}
 	}
-	return d, more || h.Explains && v.count < MaxVisits
+	rest := (v.until.Sub(now) + grain - 1).Truncate(grain)
+	if d.gathers {
+		v.gathering, v.until = d, now.Add(d.For)
+	} else if d.For == 0 && now < v.until && v.count <= MaxVisits && h.affords(rest, now) {
+		d = v.gathering
+		d.For, d.visit = rest, v.count
+	}
+	if d.For > 0 {
+		h.recent = append(h.recent, period{until: now.Add(d.For), length: d.For, weight: p.Weight})
+	}
+	if p.Own && (v.count == 1 || d.For > 0) {
+		h.Reached = h.Reached.Add(recorded.Points{p.Name: d.For > 0})
+	}
+	return d, more || (h.Explains || now < v.until) && v.count < MaxVisits
 }
 
 // Matters reports whether the visits of a point can have any effect.
-func (h *Host) Matters(p Point) bool { return h.Explains || len(h.visitsOf(p).coming) > 0 }
+func (h *Host) Matters(p Point) bool { return h.Explains || p.Own || len(h.visitsOf(p).coming) > 0 }
 
 func (h *Host) visitsOf(p Point) *visits {
+	p.Own = false // it has no part in the count of visits
 	if v := h.points[p]; v != nil {
 		return v
 	}
@@ -102,7 +130,7 @@ func (h *Host) visitsOf(p Point) *visits {
 	}
 	v := &visits{}
 	for _, i := range h.Faults {
-		v.coming = append(v.coming, draw(h.Key, h.World.Ledger()[i], i, p)...)
+		v.coming = append(v.coming, draw(h.Key, h.World.Ledger()[i], i, p, h.Narrow)...)
 	}
 	h.points[p] = v
 	return v
@@ -120,9 +148,7 @@ const window, usualShortestSession = time.Second, time.Second
 
 func (h *Host) affords(length time.Duration, now clock.Instant) bool {
 	h.recent = slices.DeleteFunc(h.recent, func(p period) bool { return now.Sub(p.until) >= window })
-	for _, p := range h.recent {
-		length += p.length
-	}
+	length = h.covered(append(h.recent, period{until: now.Add(length), length: length}))
 	if length > window/2 {
 		return false
 	}
@@ -130,6 +156,20 @@ func (h *Host) affords(length time.Duration, now clock.Instant) bool {
 		return length <= slices.Min(granted)/4
 	}
 	return length <= usualShortestSession/4
+}
+
+// covered returns the time that some delays take, which are in the order of their beginnings. Where they overlap it counts
+// once, because no chain of threads can lose more than that.
+func (h *Host) covered(periods []period) (sum time.Duration) {
+	var end clock.Instant
+	for _, p := range periods {
+		if h.Narrow {
+			sum += p.length
+		} else if p.until > end {
+			sum, end = sum+min(p.length, p.until.Sub(end)), p.until
+		}
+	}
+	return sum
 }
 
 // Begin records a delay.

@@ -36,7 +36,7 @@ func delaysOf(t *testing.T, session time.Duration, faults ...string) held.Delays
 	h.World = world{fault.NewLedger(clauses), session}
 	silenced := map[Point]bool{}
 	for i := range 10_000 {
-		p, now := Point{fmt.Sprint("point", i%200), OfUser}, clock.Instant(i)*clock.Instant(time.Millisecond)
+		p, now := Point{Name: fmt.Sprint("point", i%200), Weight: OfUser}, clock.Instant(i)*clock.Instant(time.Millisecond)
 		if silenced[p] || !h.Counts(now) {
 			continue
 		}
@@ -71,4 +71,31 @@ func TestDelaysLeaveASessionItsTime(t *testing.T) {
 		require.LessOrEqual(t, most, limit)
 		require.Greater(t, most, limit/2)
 	}
+}
+
+// crowd lets 50 threads come to one point at once, and returns the host.
+func crowd(t *testing.T, seed uint64, narrow bool) *Host {
+	c, err := fault.Parse("at 0s slowthread client 1 by 64ms to 100%")
+	require.NoError(t, err)
+	h := &Host{Log: &history.Log{}, Key: rng.New(seed), Process: 1, Faults: []int{0}, Narrow: narrow}
+	h.World = world{fault.NewLedger([]fault.Clause{c}), time.Second}
+	for range 50 {
+		if d, _ := h.Reach(Point{Name: "write", Weight: OfUser, Own: true}, 0); d.For > 0 {
+			h.Begin(d, recorded.Thread{}, 0)
+		}
+	}
+	return h
+}
+
+func TestSomeDelaysHoldEveryThreadAtTheirPoint(t *testing.T) {
+	all := 0
+	for seed := range uint64(20) {
+		h := crowd(t, seed, false)
+		if len(h.Log.Facts) == 50 {
+			all++
+		}
+		require.Equal(t, recorded.Points{"write": true}, h.Reached)
+		require.LessOrEqual(t, len(crowd(t, seed, true).Log.Facts), octaves, "a stored plan has one delay in an octave at most")
+	}
+	require.InDelta(t, 10, all, 7)
 }

@@ -14,6 +14,7 @@ import (
 type Point struct {
 	Name   string
 	Weight Weight
+	Own    bool // it is known to be in the code under test
 }
 
 // Name returns that of a point. It has no line, so it survives edits. The subject may be empty.
@@ -39,20 +40,25 @@ const octaves = 8
 // MaxVisits is how many visits of a point count.
 const MaxVisits = 1<<octaves - 1
 
+// Brief is the longest length of a fault whose delays all overlap freely. Hundreds of those fit into a second, and they
+// reorder the threads that need no reply.
+const Brief = 4 * time.Millisecond
+
 // draw returns the visits of a point that a fault delays, and for how long.
-func draw(key rng.Key, e *fault.Entry, index int, p Point) (all []Delay) {
+func draw(key rng.Key, e *fault.Entry, index int, p Point, narrow bool) (all []Delay) {
 	c := e.Clause
-	add := func(visit int, length time.Duration, yields bool) {
-		all = append(all, Delay{For: length, entry: e, index: index, point: p, visit: visit, yields: yields})
-	}
+	d := Delay{For: time.Duration(c.Extra), entry: e, index: index, point: p, visit: c.Visit}
 	if c.Point == p.Name && c.Visit <= MaxVisits {
-		add(c.Visit, time.Duration(c.Extra), false)
+		all = append(all, d)
 	}
 	for first := uint64(1); c.Percent > 0 && bits.Len64(first) <= octaves; first *= 2 {
 		if k := key.Of(p.Name).Int(first); k.Chance(uint64(c.Percent)*uint64(p.Weight), 100*uint64(OfUser)) {
 			const halvings = 4
-			length := max(1, time.Duration(c.Extra)>>k.Of("length").Below(halvings))
-			add(int(first+k.Of("visit").Below(first)), length, k.Of("yields").Chance(7, 8))
+			d.For = max(1, time.Duration(c.Extra)>>k.Of("length").Below(halvings))
+			d.visit = int(first + k.Of("visit").Below(first))
+			d.yields = k.Of("yields").Chance(7, 8) && (narrow || time.Duration(c.Extra) > Brief)
+			d.gathers = !narrow && k.Of("gathers").Chance(1, 2)
+			all = append(all, d)
 		}
 	}
 	return all

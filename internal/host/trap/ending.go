@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
@@ -167,7 +168,7 @@ func (g *Guest) RecordFailedTests() {
 // StartFailure describes the latest exit as a set-up error, which it is if there was no fault. It returns nil if the program
 // has ever connected, declared something or written to its disk, or has failed of a refusal.
 func (g *Guest) StartFailure() *history.SetupError {
-	if g.began || g.last.Exit == "" || g.last.Refusal != nil || g.config.Rules.NoStartFailures || g.config.Setup == nil {
+	if g.began || g.last.Exit == "" || g.last.Refusal != nil || g.config.Rules.NoStartFailures || g.config.Setup == nil || g.mayHaveRaced() {
 		return nil
 	}
 	cause := "ends with " + g.last.Exit + " before its first connection, declaration or write to its disk, without any fault"
@@ -193,6 +194,11 @@ func (g *Guest) StartFailure() *history.SetupError {
 		}
 	}
 	return e
+}
+
+// mayHaveRaced reports whether a client with slow threads has ended by an assertion. It needs no connection for a race.
+func (g *Guest) mayHaveRaced() bool {
+	return g.config.Delays != nil && !g.config.Rules.NarrowDelays && !g.isServer() && frames.ParseError(g.last.Message).IsAssertion()
 }
 
 const maxSetupNotes = 3

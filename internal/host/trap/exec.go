@@ -118,7 +118,7 @@ func (p *process) setProgram(e executable, calledAs string) {
 	base := path.Base(calledAs)
 	p.futures = futures{}
 	p.executable, p.command, p.sites, p.points = e.name, base[:min(len(base), maxCommand)], nil, nil
-	p.unlisted, p.hasOurOptions = e.jvm.Unlisted, e.jvm.Replaced > 0
+	p.jvm, p.unlisted, p.hasOurOptions = e.jvm.Of, e.jvm.Unlisted, e.jvm.Replaced > 0
 	p.host.guest.noteRuntime(e.name)
 }
 

@@ -244,6 +244,9 @@ func (h *host) resume() (late int) {
 	}
 	h.readClock()
 	for _, t := range h.threads {
+		if !t.busy.found { // the pause must not count as busy
+			t.busy = busyState{}
+		}
 		if t.mayGoOn() {
 			late++
 		}
@@ -262,6 +265,7 @@ func (h *host) later(errand func()) {
 func (h *host) terminate() {
 	h.later(func() {
 		h.stopping = true
+		h.findBusyThreads()
 		if h.stopContainer() {
 			return
 		}

@@ -46,7 +46,9 @@ func (t *thread) addJVMOptions(e *executable, s jvmStart) {
 	}
 	jvm.Args, jvm.Env = t.withLongArguments(s.args, s.pointers), s.env()
 	inStartup, isDelayed := t.host.guest.branch == nil, t.host.guest.config.Delays != nil
-	e.jvm = p.Launch(&program.JVM{Program: jvm, Host: jvmHost{t}, IsCommand: s.isCommand, InStartup: inStartup, IsDelayed: isDelayed}, isCheck)
+	e.jvm = p.Launch(&program.JVM{
+		Program: jvm, Host: jvmHost{t}, IsCommand: s.isCommand, InStartup: inStartup, IsDelayed: isDelayed, HasCarriers: !t.host.rules.NarrowDelays,
+	}, isCheck)
 	e.jvm.Unlisted = slices.Concat(e.jvm.Unlisted, p.Unlisted)
 }
 
@@ -136,11 +138,15 @@ func (t *thread) hidesListing(at location) bool {
 const freeCollectorTurns, collectorTurnsPerStep, collectorSteps = 128, 32, 4
 
 // collector counts the turns of a JVM's collecting thread since the host was idle, or read a real file.
-type collector struct{ turns, realReads int }
+type collector struct {
+	turns, realReads int
+	allocator        *thread // the last other one that ran
+}
 
 // restAfterCollecting is called when a thread has had a turn.
 func (h *host) restAfterCollecting(ran *thread) {
 	if ran.name != vmThread || h.rules.CollectionsTakeNoTime {
+		h.collector.allocator = ran
 		return
 	}
 	if h.collector.realReads != h.realReads {
@@ -150,5 +156,8 @@ func (h *host) restAfterCollecting(ran *thread) {
 	if over := h.collector.turns - freeCollectorTurns; over > 0 {
 		rest := time.Millisecond << min(over/collectorTurnsPerStep, collectorSteps)
 		h.restUntil = max(h.restUntil, h.mono+int64(rest), h.now())
+		if t := h.collector.allocator; t != nil {
+			t.restsFor(rest)
+		}
 	}
 }

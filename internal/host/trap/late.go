@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/points"
+	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 )
 
 // lateness is the state of a thread for the fault slowthread.
@@ -36,9 +37,17 @@ func (t *thread) finder() *points.Finder {
 	}
 	isSibling := func(o *thread) bool { return o != t && o.process == p }
 	if p.points == nil && slices.ContainsFunc(h.threads, isSibling) && !h.health.includes(p) {
-		p.points = points.New(p.executable, t.stopped())
+		p.points = points.New(p.executable, t.stopped(), p.scope())
 	}
 	return p.points
+}
+
+func (p *process) scope() points.Scope {
+	s := points.Scope{ByNames: p.host.rules.NarrowDelays, Packages: p.host.guest.config.Delays.Packages}
+	if p.jvm != nil && !s.ByNames {
+		s.Directories, s.HasClass = p.jvm.ClassDirectories(), program.HasClass
+	}
+	return s
 }
 
 // wakesLate is called before a call returns, and reports whether the thread waits instead.

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/callsites/points"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
+	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 )
 
@@ -44,6 +45,7 @@ type process struct {
 	futures        futures
 	sites          *processes.Process // see thread.reader
 	points         *points.Finder     // nil until its threads can be delayed
+	jvm            *program.JVM       // nil unless it is one
 	kinship
 	stopState
 	posixTimers
@@ -62,7 +64,7 @@ func (h *host) newProcess(like *process, real *tape.Thread) *thread {
 	p := &process{
 		host: h, real: real.Process, id: h.newID(), started: h.now(), group: like.group, session: like.session,
 		args: like.args, executable: like.executable, command: like.command, cwd: like.cwd, dir: like.dir, umask: like.umask,
-		limits: like.limits, unlisted: like.unlisted, hasOurOptions: like.hasOurOptions, descriptors: maps.Clone(like.descriptors),
+		jvm: like.jvm, limits: like.limits, unlisted: like.unlisted, hasOurOptions: like.hasOurOptions, descriptors: maps.Clone(like.descriptors),
 	}
 	for _, d := range p.descriptors {
 		d.references++

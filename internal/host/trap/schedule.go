@@ -38,6 +38,10 @@ type scheduler struct {
 	loaded    map[string]bool // the real files that it has opened
 	collector collector
 	accounts
+
+	// idleAt is when no thread could last go on, and quietAt when that was not for the pause of a busy one.
+	idleAt, quietAt int64
+	busyThreads     int // how many have been found
 }
 
 // loads notes that a real file is opened. A host that opens one for the first time is loading a program, not polling, so its rests
@@ -95,6 +99,7 @@ func (h *host) runThreads() {
 		if t == nil {
 			h.calls, h.hostCalls, h.realReads, h.slices = 0, 0, 0, 0
 			h.collector = collector{}
+			h.noteIdle()
 			return
 		}
 		h.beginAccounting(t)
@@ -177,7 +182,10 @@ func (h *host) turn(t *thread, r result) {
 			t.payForRead(r)
 			return
 		}
-		if r != again && h.guest.config.Delays != nil && t.wakesLate(r) {
+		if r != again && h.guest.config.Delays != nil && !t.busy.pausing && t.wakesLate(r) {
+			return
+		}
+		if r != again && t.pausesBusy(r) {
 			return
 		}
 		if r != again && !h.release(t, r) || !t.observe() {
@@ -208,7 +216,7 @@ func (h *host) release(t *thread, r result) bool {
 	}
 	h.trace(t, r)
 	t.endWait(h.guest.kernel.Now())
-	t.faulted, t.signaled = false, false
+	t.faulted, t.signaled, t.hasBlocked = false, false, false
 	if r == native {
 		return h.survived(t, t.Continue())
 	}
@@ -246,6 +254,7 @@ func (h *host) givesWay(c *call, cost cost, r result) bool {
 		return yields || !onHost && c.has(switches) && h.preempt != 0 && h.draw(h.preempt) == 0
 	}
 	rest := min(shortestRest<<min(h.slices/slicesPerStep, 16), longestRest)
+	h.charged.restsFor(rest)
 	h.calls, h.hostCalls, h.slices, h.restUntil = 0, 0, h.slices+1, max(h.mono+int64(rest), h.now())
 	return true
 }

@@ -44,6 +44,9 @@ func (t *thread) backOff() result {
 func (t *thread) park() result {
 	h := t.host
 	t.spin.pause = min(max(2*t.spin.pause, shortestSpinPause), longestSpinPause)
+	if t.isSlowed() {
+		t.spin.pause = int64(longestRest)
+	}
 	t.spin.until = h.now() + t.spin.pause
 	if !slices.Contains(h.spinners, t) {
 		h.spinners = append(h.spinners, t)

@@ -76,7 +76,11 @@ func (h *host) syslog(message []byte) {
 	}
 }
 
+// flushLines drops the lines that the simulator has kept a thread from completing. Half a declaration would be an error.
 func (t *thread) flushLines() {
+	if t.isSlowed() || t.late.until > t.host.mono && !t.host.rules.NarrowDelays {
+		return
+	}
 	for stream, line := range t.partial {
 		if len(line) > 0 {
 			t.endLine(stream)

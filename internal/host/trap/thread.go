@@ -53,6 +53,9 @@ type thread struct {
 	used int64 // processor time, in nanoseconds
 	spin spinState
 	late lateness
+	busy busyState
+
+	hasBlocked bool // in its current call
 
 	wait     wait
 	signaled bool                // a handler will run when it is resumed
@@ -94,7 +97,7 @@ func interrupts() result { return fail(syscall.EINTR) }
 
 func (t *thread) block(w wait) result {
 	w.seen = t.host.changes
-	t.wait, t.late.hasSlept = w, true
+	t.wait, t.late.hasSlept, t.hasBlocked = w, true, true
 	t.beginWait()
 	return blocked
 }

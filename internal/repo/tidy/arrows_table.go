@@ -327,6 +327,7 @@ var simulationArrows = []Arrow{
 	{"scenarios/campaign", to("internal/zookeeper/defects"), "confirms a name by call sites"},
 	{"explain", to("internal/zookeeper/defects"), "describes each defect"},
 	{"zootest", to("internal/zookeeper/defects"), "knows which names can be accepted"},
+	{"scenarios/internal/patterns", to("internal/host/delays"), "draws delays that are brief enough to overlap"},
 	{"sim/guest", to("internal/host/delays"), "delays goroutines"},
 	{"scenarios/internal/runner", to("internal/host/delays"), "gives guests the slow threads of the plan"},
 	{"scenarios/internal/clues", to("internal/histories/held"), "lists the delays of threads"},

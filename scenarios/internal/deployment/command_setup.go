@@ -5,13 +5,17 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 )
 
 // setupFailed ends the run with a set-up error of a guest, and reports whether it has. A death that a fault may have
 // caused is only noted: a run without the faults must decide.
 func (d *Deployment) setupFailed(e *history.SetupError, role string) bool {
-	if e.Kind == history.DiedAtStart && slices.ContainsFunc(d.log.Facts, func(f history.Fact) bool { return f.Kind == history.FaultOn }) {
+	isFault := func(f history.Fact) bool {
+		return f.Kind == history.FaultOn || f.Kind == factkind.ThreadDelayed && !d.plan.Rules.NarrowDelays
+	}
+	if e.Kind == history.DiedAtStart && slices.ContainsFunc(d.log.Facts, isFault) {
 		d.diedAtStart = true
 		return false
 	}

@@ -58,6 +58,7 @@ type judge struct {
 func Decide(log *history.Log, out *outcome.Outcome, run Run) {
 	j := &judge{run: run}
 	j.collect(log, out)
+	j.requireThreadAssertions(out)
 	j.findQuitters()
 	for _, e := range j.entries {
 		j.rule(e)

@@ -21,6 +21,7 @@ const testFailed = "test-failed"
 // kinds has the rules whose severity does not give their kind. A crash or a panic is a programming error if its error is one.
 var kinds = map[string]recorded.RuleKind{
 	programs.BusyLoop:              recorded.ProgrammingError,
+	runchecks.BusyThread:           recorded.ProgrammingError,
 	properties.PanicRule:           recorded.ProgrammingError,
 	string(history.TimeStuck):      recorded.ProgrammingError,
 	string(history.BadDeclaration): recorded.ProgrammingError,

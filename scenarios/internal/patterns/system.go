@@ -44,6 +44,8 @@ type System struct {
 	Threaded []fault.Who // the hosts that can have them, if Threads or Thorough is set
 
 	LostReplies bool // the user has asked for that mode, in an existing test
+	// EndlessStartup says that no connection or declaration is expected to end the start-up, which may thus be the whole program.
+	EndlessStartup bool
 
 	RecipeCalls []workloads.Op // the plan's operations, if they use the whole API of a built-in recipe
 

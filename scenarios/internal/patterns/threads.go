@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/host/delays"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -14,7 +15,7 @@ var needsThreads = Need{"`threads`", func(s *System) bool { return s.Threads }}
 
 var slowThreads = &Pattern{
 	Name:      "slow-threads",
-	Summary:   "Threads of each program are late by 8 to 64 ms, beside the seed's other faults.",
+	Summary:   "Threads of each program are late by up to 64 ms, beside the seed's other faults.",
 	Needs:     []Need{needsThreads},
 	Share:     always,
 	Requested: true,
@@ -55,9 +56,10 @@ const (
 func delayThreads(d *Draft) {
 	rates := []int{25, 12, 50, 6}
 	// Such a run cannot use the snapshot. It finds the races of a program's first connection.
-	inStartup := !d.GuestServers && len(d.Faults) == 0 && d.due(fromStart, oneIn(10))
+	inStartup := !d.GuestServers && len(d.Faults) == 0 && (d.EndlessStartup || d.due(fromStart, oneIn(10)))
+	length := d.delayLength()
 	for i, who := range d.Threaded {
-		c := fault.Clause{Kind: fault.SlowThread, Who: who, Extra: LongestDelay, Percent: rates[(d.Turn+uint64(i))%uint64(len(rates))]}
+		c := fault.Clause{Kind: fault.SlowThread, Who: who, Extra: length, Percent: rates[(d.Turn+uint64(i))%uint64(len(rates))]}
 		if inStartup {
 			d.AddVariant(fromStart, c)
 			continue
@@ -68,6 +70,18 @@ func delayThreads(d *Draft) {
 		}
 		d.Add(c)
 	}
+}
+
+// delayLength is brief in some runs without other faults, and in more if there is no server whose reply could win a race.
+func (d *Draft) delayLength() clock.Span {
+	share := oneIn(5)
+	if d.Servers == 0 {
+		share = oneIn(2)
+	}
+	if len(d.Faults) == 0 && d.due("brief", share) {
+		return clock.Span(delays.Brief)
+	}
+	return LongestDelay
 }
 
 func delayThreadsAlone(d *Draft) {

@@ -59,6 +59,8 @@ type Scenario struct {
 	AllChecks   bool
 	GuestChecks GuestChecks
 	AtEnd       []func(*history.End)
+
+	DelayedPackages []string // see scenarios.Plan.Packages
 }
 
 // FormerSessionLimit is the longest session that servers granted up to engine 10. Tests have chosen their times for it.

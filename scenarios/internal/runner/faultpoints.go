@@ -54,6 +54,7 @@ func (w *world) addDelays(process int) *delays.Host {
 	h := &delays.Host{
 		World: w.sim, Log: w.log, Key: w.plan.Key.Of("delays").Int(uint64(process)), Process: process, Faults: faults,
 		Held: w.plan.Root != nil, Explains: w.options.Debugging.Sites || private.Of(&w.options.Guest).CallSites,
+		Narrow: w.plan.Rules.NarrowDelays, Packages: w.scenario.DelayedPackages,
 	}
 	w.delays = append(w.delays, h)
 	return h

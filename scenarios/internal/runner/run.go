@@ -165,6 +165,9 @@ func (w *world) watch(o Options) {
 func (w *world) judge(log *history.Log) *outcome.Outcome {
 	out := newOutcome(w.scenario, w.plan)
 	out.Digest, out.Events, out.VirtualNS = w.digest(), w.sim.Kernel.Events(), int64(w.now())
+	for _, h := range w.delays {
+		out.ThreadPoints = out.ThreadPoints.Add(h.Reached)
+	}
 	out.Aimed, out.Orders = w.aimedPairs(log), w.orders() // that completes the names in the ledger
 	out.Faults, out.Start.Leader = w.sim.Ledger().Counts(), w.firstLeader
 	w.deployment.Describe(log, out)

@@ -21,6 +21,9 @@ func (v *VM) objectClass() uint64 {
 	return v.object
 }
 
+// IsStarting reports whether the JVM has yet to load any class.
+func (v *VM) IsStarting() bool { return v.objectClass() == 0 }
+
 // NewClasses returns the classes that extend Object, and that have been loaded since the last call.
 func (v *VM) NewClasses() (all []uint64) {
 	if v.objectClass() == 0 {

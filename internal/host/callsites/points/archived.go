@@ -1,6 +1,8 @@
 package points
 
 import (
+	"fmt"
+
 	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 	"github.com/zoobreak/zoobreak/internal/host/delays"
@@ -16,10 +18,19 @@ type decoded struct {
 // delay before it reaches them. Such a visit has no effect, so the run is the same whatever is known.
 type archived = remote.Memo[uint64, decoded]
 
-var archives remote.Memo[*hotspot.Archive, *archived]
+// archiveKey has all that the points of archived code depend on.
+type archiveKey struct {
+	archive *hotspot.Archive
+	scope   string
+}
+
+var archives remote.Memo[archiveKey, *archived]
 
 func (f *Finder) archived() *archived {
-	return archives.Get(f.vm.Archive, func() *archived { return &archived{} })
+	if f.known == nil {
+		f.known = archives.Get(archiveKey{f.vm.Archive, fmt.Sprint(f.scope.ByNames, f.scope.Directories, f.scope.Packages)}, func() *archived { return &archived{} })
+	}
+	return f.known
 }
 
 // idleCode returns the known code whose visits do not matter.

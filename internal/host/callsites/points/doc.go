@@ -3,7 +3,7 @@
 //
 // Invariant: a point's name and weight depend only on the code, and not on the order in which that runs.
 //
-// Owns: which code has points, their names and their weights.
+// Owns: which code has points, their names and their weights; and the place of a thread that spins (Loop).
 //
 // Does not own: which visits are delayed (internal/host/delays), or the layouts of runtimes (hotspot, cpython).
 //

@@ -24,7 +24,13 @@ type Finder struct {
 	python *cpython.Interpreter // likewise
 
 	runsJava, isHooked bool
+	// starting says that the JVM's program has yet to start a thread or to wait. It has no rival until then, and would only use up
+	// the time for delays.
+	starting bool
 
+	scope        Scope
+	known        *archived
+	functions    map[history.Site]function
 	classes      map[string]bool // see hasPoints
 	methods      map[uint64]*hotspot.Code
 	instructions map[[2]uint64]Point // by method and address
@@ -40,21 +46,24 @@ type Point struct {
 type function struct {
 	name   string
 	weight delays.Weight
+	own    bool
 }
 
 func (in function) point(action recorded.Action, subject string) Point {
-	return Point{delays.Point{Name: delays.Name(in.name, action, subject), Weight: in.weight}, action, subject}
+	return Point{delays.Point{Name: delays.Name(in.name, action, subject), Weight: in.weight, Own: in.own}, action, subject}
 }
 
 // New takes a process that has several threads, and so has loaded its runtime.
-func New(executable string, t processes.Thread) *Finder {
+func New(executable string, t processes.Thread, scope Scope) *Finder {
 	f := &Finder{classes: map[string]bool{}, methods: map[uint64]*hotspot.Code{}, instructions: map[[2]uint64]Point{}}
+	f.scope, f.functions = scope, map[history.Site]function{}
 	if path.Base(executable) == "java" {
 		f.Problem = f.memory.Visit(t.Memory, func() {
 			f.vm = hotspot.Attach(&f.memory, string(t.Maps()))
 			if f.vm == nil {
 				remote.Fail("its JVM is not HotSpot")
 			}
+			f.starting = !scope.ByNames && f.vm.IsStarting()
 		})
 	} else if processes.IsReadable(executable) {
 		f.try(t, func() { f.python = cpython.Attach(&f.memory, string(t.Maps())) })
@@ -65,12 +74,18 @@ func New(executable string, t processes.Thread) *Finder {
 // try reads what only gives better names.
 func (f *Finder) try(t processes.Thread, read func()) { _ = f.memory.Visit(t.Memory, read) }
 
-// functions has the results of functionOf, which each run needs again.
-var functions remote.Memo[history.Site, function]
+// byName has what follows from the name of a function, which each run needs again.
+var byName remote.Memo[history.Site, function]
 
-func functionOf(s history.Site) function {
+func (f *Finder) functionOf(s history.Site) function {
 	s.Line = 0
-	return functions.Get(s, func() function { return function{processes.ShortName(s), weightOf(s)} })
+	in, known := f.functions[s]
+	if !known {
+		in = byName.Get(s, func() function { return function{name: processes.ShortName(s), weight: weightOf(s)} })
+		in.weight, in.own = f.scope.weigh(s, f.vm != nil, in.weight)
+		f.functions[s] = in
+	}
+	return in
 }
 
 // IsPython reports whether the process is a CPython that can be read.
@@ -92,23 +107,26 @@ func (f *Finder) AtWakeUp(t processes.Thread, thread string, action recorded.Act
 	if f.vm != nil && len(stack) == 0 { // one of the JVM's own
 		return Point{}
 	}
-	f.runsJava = f.vm != nil
-	i := heaviest(stack)
+	i := f.heaviest(stack)
+	if i < 0 && f.starting {
+		return Point{}
+	}
+	f.runsJava, f.starting = f.vm != nil, false
 	if i < 0 {
-		return function{thread, delays.OfRecipe}.point(action, "")
+		return function{name: thread, weight: delays.OfRecipe}.point(action, "")
 	}
 	called := ""
 	if i > 0 {
-		called = functionOf(stack[i-1].Site).name
+		called = f.functionOf(stack[i-1].Site).name
 	}
-	return functionOf(stack[i].Site).point(action, called)
+	return f.functionOf(stack[i].Site).point(action, called)
 }
 
 // heaviest returns the index of the program's innermost frame of the greatest weight, or -1.
-func heaviest(stack []remote.Frame) int {
+func (f *Finder) heaviest(stack []remote.Frame) int {
 	best := -1
 	for i, in := range stack {
-		if isOfProgram(in.Site) && (best < 0 || functionOf(in.Site).weight > functionOf(stack[best].Site).weight) {
+		if isOfProgram(in.Site) && (best < 0 || f.functionOf(in.Site).weight > f.functionOf(stack[best].Site).weight) {
 			best = i
 		}
 	}
@@ -152,7 +170,7 @@ func (f *Finder) decode(s hotspot.Stop) decoded {
 		code = f.vm.CodeOf(s.Method)
 		f.methods[s.Method] = code
 	}
-	method := functionOf(code.Site)
+	method := f.functionOf(code.Site)
 	if method.weight == 0 {
 		f.vm.Silence(code.Range())
 		return decoded{code: code.Range()}
@@ -175,13 +193,10 @@ func (f *Finder) pointOf(in hotspot.Instruction, method function) Point {
 func (f *Finder) Describe(t processes.Thread, name string, p Point, stop *hotspot.Stop) recorded.Thread {
 	d := recorded.Thread{Name: name, Action: p.action, Subject: p.subject}
 	f.try(t, func() {
-		switch {
-		case stop != nil:
-			d.Lines = linesOf(f.vm.StackAt(*stop))
-		case f.vm != nil:
-			d.Lines = linesOf(f.vm.Stack(t.Thread))
-		case f.python != nil:
-			d.Lines = linesOf(f.python.Stack(t.Thread))
+		if stop != nil {
+			d.Lines = f.linesOf(f.vm.StackAt(*stop))
+		} else {
+			d.Lines = f.linesOf(f.stack(t))
 		}
 		if f.vm != nil {
 			d.Name = cmp.Or(f.vm.ThreadName(t.ID), name)
@@ -190,11 +205,21 @@ func (f *Finder) Describe(t processes.Thread, name string, p Point, stop *hotspo
 	return d
 }
 
+func (f *Finder) stack(t processes.Thread) []remote.Frame {
+	switch {
+	case f.vm != nil:
+		return f.vm.Stack(t.Thread)
+	case f.python != nil:
+		return f.python.Stack(t.Thread)
+	}
+	return nil
+}
+
 // linesOf returns the value of recorded.Thread.Lines: each frame that is closer to the user than those that it has called.
-func linesOf(stack []remote.Frame) (lines []recorded.Line) {
+func (f *Finder) linesOf(stack []remote.Frame) (lines []recorded.Line) {
 	var weight delays.Weight
 	for _, frame := range stack {
-		if in := functionOf(frame.Site); in.weight > weight && !strings.Contains(frame.Function, ".access$") {
+		if in := f.functionOf(frame.Site); in.weight > weight && !strings.Contains(frame.Function, ".access$") {
 			lines, weight = append(lines, recorded.Line{File: path.Base(frame.File), Number: frame.Line, Function: in.name}), in.weight
 		}
 	}

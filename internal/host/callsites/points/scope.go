@@ -24,7 +24,7 @@ var (
 	collection = regexp.MustCompile(`^java\.util\.\w*(Map|List|Set|Queue|Deque|Collection|Iterator|Vector|Hashtable)$`)
 )
 
-// weightOf returns that of the points in a function, or 0 if it has none.
+// weightOf returns that of the points in a function by its name, or 0 if it has none.
 func weightOf(s history.Site) delays.Weight {
 	place := s.Package
 	if place == "" {
@@ -80,7 +80,7 @@ func isInert(in hotspot.Instruction) bool {
 
 func (f *Finder) hasPoints(class string) bool {
 	if _, known := f.classes[class]; !known {
-		f.classes[class] = weightOf(frames.Java(class+".", "", 0)) > 0
+		f.classes[class] = f.functionOf(frames.Java(class+".", "", 0)).weight > 0
 	}
 	return f.classes[class]
 }

@@ -91,9 +91,10 @@ func (s *Step) place(lines, allFacts bool) {
 	}
 }
 
-// Failed gives a printed stack to the guest's latest fact, which is its crash or its hang.
+// Failed gives a printed stack to the guest's latest fact, which is its crash, its hang or its busy thread.
 func (g *Guest) Failed(stack []history.Site) {
-	if n := len(g.log.Facts); n > 0 && g.log.Facts[n-1].Client == g.number && g.log.Facts[n-1].Kind == history.ProcessFailed {
+	kinds := []history.FactKind{history.ProcessFailed, history.Spinning}
+	if n := len(g.log.Facts); n > 0 && g.log.Facts[n-1].Client == g.number && slices.Contains(kinds, g.log.Facts[n-1].Kind) {
 		g.store.Place(g.log.Facts[n-1].Seq, callsites.Site{Lines: g.userLines(stack)})
 	}
 }

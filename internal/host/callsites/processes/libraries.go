@@ -19,11 +19,14 @@ type testedPackage struct {
 	seen bool // in some stack
 }
 
-func (p *testedPackage) has(s history.Site) bool {
+func (p *testedPackage) has(s history.Site) bool { return InPackage(s, p.name) }
+
+// InPackage reports whether a frame is in a package that a test has named.
+func InPackage(s history.Site, name string) bool {
 	if isOfJava(s) {
-		return strings.HasPrefix(s.Function, p.name+".") || strings.HasPrefix(s.Function, p.name+"$")
+		return strings.HasPrefix(s.Function, name+".") || strings.HasPrefix(s.Function, name+"$")
 	}
-	dir, file := "/"+strings.ReplaceAll(p.name, ".", "/"), "/"+s.File
+	dir, file := "/"+strings.ReplaceAll(name, ".", "/"), "/"+s.File
 	return strings.Contains(file, dir+"/") || strings.HasSuffix(file, dir+".py")
 }
 

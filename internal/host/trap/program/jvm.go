@@ -19,6 +19,8 @@ type JVM struct {
 	InStartup bool
 	// IsDelayed says that the plan delays its threads.
 	IsDelayed bool
+	// HasCarriers gives its virtual threads several carriers.
+	HasCarriers bool
 }
 
 // JVMHost answers questions about the files of a JVM's host, which its programs may have changed.
@@ -32,6 +34,7 @@ type JVMHost interface {
 
 // Launch says how a JVM is started.
 type Launch struct {
+	Of *JVM
 	// Args replace the first Replaced of its arguments. Without any, it starts as it was asked to.
 	Args     []string
 	Replaced int

@@ -130,6 +130,10 @@ func (j *JVM) startsUnlocked() (unlocked bool) {
 	return unlocked
 }
 
+// A JVM has one carrier of virtual threads for each processor, and a late thread keeps its own, so none could overtake it.
+// Runs without delays get more carriers too, because they share their start-up with the others.
+const carriers, firstWithVirtualThreads = "-Djdk.virtualThreadScheduler.parallelism=", 19
+
 // leanOptions returns our options for the JVM, which are none if it has them all, as when the launcher executes itself again.
 func (j *JVM) leanOptions(scale float64) []string {
 	version, users := j.version(), j.userOptions()
@@ -140,7 +144,11 @@ func (j *JVM) leanOptions(scale float64) []string {
 	if j.IsDelayed { // taking a biased lock from a thread waits until its delay is over
 		options = append(options, jvmOption{text: "-XX:-UseBiasedLocking", last: 14})
 	}
+	setsCarriers := func(option string) bool { return strings.HasPrefix(option, carriers) }
 	var plain, diagnostic []string
+	if j.HasCarriers && version >= firstWithVirtualThreads && !j.isTool() && !slices.ContainsFunc(users, setsCarriers) {
+		plain = append(plain, carriers+"8")
+	}
 	for _, o := range options {
 		isKnown := version >= o.first && (o.last == 0 || version <= o.last)
 		switch {
@@ -178,7 +186,7 @@ func (p *Program) Launch(j *JVM, isCheck bool) (l Launch) {
 	case p.Archives != nil:
 		shared = p.Archives.share(j)
 	}
-	l = Launch{Args: slices.Concat(j.Args[:1], options, shared.options), Replaced: 1, Unlisted: shared.unlisted}
+	l = Launch{Of: j, Args: slices.Concat(j.Args[:1], options, shared.options), Replaced: 1, Unlisted: shared.unlisted}
 	if at := parseCommandLine(j.Args).classPathAt; at > 0 && shared.classPath != "" {
 		l.Args, l.Replaced = slices.Concat(l.Args, j.Args[1:at], []string{shared.classPath}), at+1
 	}
