@@ -14,16 +14,15 @@ const usualPort = 2181
 
 // standIn leads a client that dials localhost:2181 to the simulated ZooKeeper, unless it has a server there.
 func (d *Deployment) standIn() socket.StandIn {
-	servers := d.plan.Servers
+	s, servers := socket.StandIn{Port: usualPort}, d.plan.Servers
 	switch {
 	case d.plan.Rules.NoLocalAddress || d.options.Launcher != nil:
 		return socket.StandIn{}
 	case d.plan.Rules.LocalServer:
-		servers = 1
+		servers, s.Shadows = 1, d.warnOfShadowedServer
 	case d.scenario.Port != usualPort: // the servers are the user's own
 		return socket.StandIn{}
 	}
-	s := socket.StandIn{Port: usualPort, Shadows: d.warnOfShadowedServer}
 	for i := 1; i <= servers; i++ {
 		s.Hosts = append(s.Hosts, netip.MustParseAddr(sim.ServerHost(i)))
 	}

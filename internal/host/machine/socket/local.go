@@ -14,12 +14,12 @@ type Interceptor interface {
 	Received(b []byte) int
 }
 
-// StandIn lets other hosts answer at a loopback port. The first dial decides: if the host has listened there before it, they
-// never do, and otherwise they always do. So a client never finds another service when it reconnects.
+// StandIn lets other hosts answer at a loopback port, until a program of this host listens there.
 type StandIn struct {
 	Port  uint16
 	Hosts []netip.Addr // they take turns
-	// Shadows, if set, is called when a program listens at the port too late.
+	// Shadows, if set, keeps them in place once they have been dialed, so that a client finds the same service when it
+	// reconnects. It is called when a program listens too late.
 	Shadows func()
 
 	dials int
@@ -28,9 +28,9 @@ type StandIn struct {
 func (s *StandIn) listens(port uint16) {
 	switch {
 	case port != s.Port:
-	case s.dials == 0:
+	case s.dials == 0 || s.Shadows == nil:
 		s.Hosts = nil
-	case s.Shadows != nil:
+	default:
 		s.Shadows()
 	}
 }

@@ -126,8 +126,11 @@ func (r *TestReport) Take() []history.ProcessFailure {
 }
 
 // declaredMessage corrects the message of pytest's report if its last exception has a name such as ConnectionLoss, which does
-// not look like that of an error.
+// not look like that of an error, or if pytest has only got it as text.
 func declaredMessage(report *history.FailedTest, declared []history.ProcessFailure) string {
+	if len(report.Report) > 0 && strings.HasPrefix(report.Report[0], quotedTraceback) {
+		return cmp.Or(report.Message, lastException(report.Report))
+	}
 	chain := frames.PytestChain(report.Report)
 	if chain == nil || chain[0].Type == frames.ParseError(report.Message).Type {
 		return report.Message
@@ -138,6 +141,19 @@ func declaredMessage(report *history.FailedTest, declared []history.ProcessFailu
 		}
 	}
 	return report.Message
+}
+
+// quotedTraceback begins pytest's report of a test whose base class, such as that of testtools, has made text of its exception.
+const quotedTraceback = "NOTE: Incompatible Exception Representation"
+
+// lastException returns the last line that follows an indented frame, and names an exception.
+func lastException(traceback []string) string {
+	for i := len(traceback) - 1; i > 0; i-- {
+		if strings.HasPrefix(traceback[i-1], "  ") && frames.ParseError(traceback[i]).Type != "" {
+			return traceback[i]
+		}
+	}
+	return ""
 }
 
 func parseFailedTest(text string) (*history.FailedTest, error) {

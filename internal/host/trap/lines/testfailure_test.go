@@ -66,3 +66,11 @@ func TestAnExceptionOfPytestMayHaveAnyName(t *testing.T) {
 	require.Equal(t, "kazoo.ConnectionLoss", r.Failed().Message)
 	require.Equal(t, "NodeExistsError", r.Take()[0].Test.Cause)
 }
+
+func TestAQuotedTracebackGivesTheMessage(t *testing.T) {
+	var r TestReport
+	for _, line := range []string{"___ test_a ___", quotedTraceback, "Traceback (most recent call last):", "    zk.set(path)", "kazoo.ConnectionLoss"} {
+		r.Read(line, 1)
+	}
+	require.Equal(t, "kazoo.ConnectionLoss", r.Failed().Message)
+}

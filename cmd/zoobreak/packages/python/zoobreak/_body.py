@@ -6,7 +6,7 @@ import functools
 import inspect
 import types
 import unittest
-from typing import Callable, Generator, Iterator
+from collections.abc import Callable, Generator, Iterator
 
 import pytest
 
