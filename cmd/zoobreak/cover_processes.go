@@ -110,7 +110,7 @@ func (f huntFlags) coverTarget(hunted []*scenarios.Scenario) (t cover.Target, na
 	return t, fmt.Sprintf("zoobreak-%.6x", sha256.Sum256([]byte(identity)))
 }
 
-// repeatRuns ignores the outcomes. It returns when the workers have ended, and so have written all their data.
+// repeatRuns returns when the workers have ended, and so have written all their data.
 func repeatRuns(ctx context.Context, runs []worker.Request, workers int, env string) error {
 	pool, err := newPool(workers, env)
 	if err != nil {
@@ -129,7 +129,8 @@ func repeatRuns(ctx context.Context, runs []worker.Request, workers int, env str
 	for i := range workers {
 		wg.Go(func() {
 			for q := range queue {
-				if _, errs[i] = pool.Run(q); errs[i] != nil {
+				errs[i] = repeatRun(pool, q)
+				if errs[i] != nil {
 					return
 				}
 			}
@@ -137,6 +138,15 @@ func repeatRuns(ctx context.Context, runs []worker.Request, workers int, env str
 	}
 	wg.Wait()
 	return cmp.Or(errs...)
+}
+
+// repeatRun ignores the verdict. But a program that cannot start with the tools would seem to reach nothing.
+func repeatRun(pool *worker.Pool, q worker.Request) error {
+	out, err := pool.Run(q)
+	if err == nil && out.Setup != nil {
+		return fmt.Errorf("a measured run cannot start: %s", out.Setup.What())
+	}
+	return err
 }
 
 func codeCoverageOf(results []cover.Result) *reports.CodeCoverage {

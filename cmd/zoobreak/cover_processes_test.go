@@ -34,8 +34,8 @@ func TestCoverNamesTheExceptBlocksThatNeverRan(t *testing.T) {
 	}
 	sh := shellBeside(t, "handlers.py")
 	out := sh(`printf '[run]\nbranch = true\n' >.coveragerc; hunt --plans plans -- python3 handlers.py`)
-	require.Regexp(t, `1 of 3\n\n.*\nhandlers.py:9 +parse +except KeyError\nhandlers.py:18 +unused \(never called\) +except \(OSError, EOFError\)\n`, out)
-	require.Regexp(t, `handlers.py .* 10, 16-19`, sh("python3 -m coverage combine zoobreak-out/coverage; python3 -m coverage report -m"))
+	require.Regexp(t, `2 of 4\n\n.*\nhandlers.py:10 +parse +except KeyError\nhandlers.py:19 +unused \(never called\) +except \(OSError, EOFError\)\n`, out)
+	require.Regexp(t, `handlers.py .* 11, 17-20`, sh("python3 -m coverage combine zoobreak-out/coverage; python3 -m coverage report -m"))
 	require.Contains(t, sh("hunt -- python3 -S handlers.py"), "unknown: no JVM or Python was measured")
 }
 

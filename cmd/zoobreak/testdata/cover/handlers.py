@@ -1,4 +1,5 @@
 """It never ends by itself."""
+import os
 import threading
 import time
 
@@ -20,5 +21,11 @@ def unused():
 
 
 threading.Thread(target=parse, args=["x"]).start()
+if os.fork() == 0:
+    try:
+        os.stat("missing")
+    except OSError:  # only in the child
+        time.sleep(2)
+    os._exit(0)
 print("zoobreak: always runs true")
 time.sleep(999)

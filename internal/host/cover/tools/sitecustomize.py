@@ -33,14 +33,15 @@ class Measurement:
         self.library = os.path.dirname(coverage.__path__[0])
         with open(f"{HERE}/packages") as file:
             self.packages = [name.replace(".", "/") for name in file.read().split()]
+        self.coverage = coverage.Coverage(data_file=None, data_suffix=False)
         self.start()
+        self.start_saving()
         atexit.register(self.save)
-        os.register_at_fork(after_in_child=self.restart)
+        os.register_at_fork(after_in_child=self.start_saving)
         if signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
             signal.signal(signal.SIGTERM, self.terminate)
 
     def start(self) -> None:
-        self.coverage = importlib.import_module("coverage").Coverage(data_file=None, data_suffix=False)
         omit = [f"{HERE}/*", *(self.coverage.get_option("run:omit") or [])]
         if not self.packages:
             omit += [f"*{folder}*" for folder in INSTALLED]
@@ -48,12 +49,10 @@ class Measurement:
         self.coverage.set_option("run:relative_files", False)
         self.coverage.set_option("run:disable_warnings", ["no-data-collected", "module-not-imported", "module-not-measured"])
         self.coverage.start()
+
+    def start_saving(self) -> None:
         self.requests: SimpleQueue[_thread.LockType] = SimpleQueue()
         _thread.start_new_thread(self.serve, ())  # threading would show it to the program
-
-    def restart(self) -> None:
-        self.coverage.stop()
-        self.start()
 
     def serve(self) -> None:
         name, saved = os.urandom(8).hex(), ""
