@@ -27,6 +27,9 @@ func InPackage(s history.Site, name string) bool {
 		return strings.HasPrefix(s.Function, name+".") || strings.HasPrefix(s.Function, name+"$")
 	}
 	dir, file := "/"+strings.ReplaceAll(name, ".", "/"), "/"+s.File
+	if _, installed, found := strings.Cut(file, "-packages/"); found { // a virtual environment may be in a folder with that name
+		file = "/" + installed
+	}
 	return strings.Contains(file, dir+"/") || strings.HasSuffix(file, dir+".py")
 }
 

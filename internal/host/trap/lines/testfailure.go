@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -128,7 +129,7 @@ func (r *TestReport) Take() []history.ProcessFailure {
 // declaredMessage corrects the message of pytest's report if its last exception has a name such as ConnectionLoss, which does
 // not look like that of an error, or if pytest has only got it as text.
 func declaredMessage(report *history.FailedTest, declared []history.ProcessFailure) string {
-	if len(report.Report) > 0 && strings.HasPrefix(report.Report[0], quotedTraceback) {
+	if slices.Contains(report.Report, quotedTraceback) {
 		return cmp.Or(report.Message, lastException(report.Report))
 	}
 	chain := frames.PytestChain(report.Report)
@@ -143,8 +144,8 @@ func declaredMessage(report *history.FailedTest, declared []history.ProcessFailu
 	return report.Message
 }
 
-// quotedTraceback begins pytest's report of a test whose base class, such as that of testtools, has made text of its exception.
-const quotedTraceback = "NOTE: Incompatible Exception Representation"
+// quotedTraceback is in pytest's report of a test whose base class, such as that of testtools, has made text of its exception.
+const quotedTraceback = "NOTE: Incompatible Exception Representation, displaying natively:"
 
 // lastException returns the last line that follows an indented frame, and names an exception.
 func lastException(traceback []string) string {

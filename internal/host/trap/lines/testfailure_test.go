@@ -69,7 +69,7 @@ func TestAnExceptionOfPytestMayHaveAnyName(t *testing.T) {
 
 func TestAQuotedTracebackGivesTheMessage(t *testing.T) {
 	var r TestReport
-	for _, line := range []string{"___ test_a ___", quotedTraceback, "Traceback (most recent call last):", "    zk.set(path)", "kazoo.ConnectionLoss"} {
+	for _, line := range []string{"___ test_a ___", "'NoneType' object is not iterable", quotedTraceback, "    zk.set(path)", "kazoo.ConnectionLoss"} {
 		r.Read(line, 1)
 	}
 	require.Equal(t, "kazoo.ConnectionLoss", r.Failed().Message)
