@@ -93,6 +93,23 @@ func TestAnItemThatTheConsumerGotIsTheUsersLoss(t *testing.T) {
 	require.Empty(t, nameIn(log, f))
 }
 
+func TestAClientThatTriesAgainWasClosedByItsUser(t *testing.T) {
+	for _, line := range []string{"Cannot resolve zk1: [Errno -3]", "Failed connecting to Zookeeper within the connection retry policy."} {
+		log, f := recordedRun(t, "kazoo-failed-lookup")
+		last := slices.IndexFunc(log.Ops, func(op history.Op) bool { return strings.HasPrefix(op.Name, "Cannot resolve zk3") })
+		log.Ops[last].Name = line
+		assert.Empty(t, nameIn(log, f), line)
+	}
+}
+
+func TestAViewWithoutAWatchIsStaleWhateverTheLookupsDo(t *testing.T) {
+	log, f := recordedRun(t, "kazoo-failed-lookup-view")
+	for i := range log.Ops {
+		log.Ops[i].Watches = false
+	}
+	require.Empty(t, nameIn(log, f))
+}
+
 func TestALaterOccurrenceWithoutADefectTakesTheNameAway(t *testing.T) {
 	log, f := recordedRun(t, "kazoo-double-create")
 	private.Of(&f).Repeats = []outcome.Finding{{Evidence: f.Evidence}}
