@@ -64,7 +64,7 @@ func (t *thread) pausesBusy(r result) bool {
 	t.countYield()
 	b.calls++
 	b.stopped = h.mono
-	if !b.found && b.load() >= busyLimit/8 {
+	if !b.found && b.load() >= busyLimit/8 && !h.stopping { // a loop after SIGTERM is a hang
 		t.sampleLoop()
 		if b.costly || t.Number == syscall.SYS_SCHED_YIELD {
 			h.findBusyThreads()
