@@ -51,6 +51,7 @@ func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	run.Seed, run.Rules, run.Strict = p.Seed, p.rules(), private.Of(s).Strict
 	run.Checkers, run.NeedData = set.All(), set.needData
 	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands
+	run.Tests = set.scenario.testClients(set.plan)
 	run.Beyond, run.Lasting = p.Beyond, len(p.Lasting) > 0
 	run.BrokenChecker = s.brokenSource() != nil
 	run.ReusedVersion, run.NarrowWindow = set.byReusedVersion(log), set.byNarrowWindow()

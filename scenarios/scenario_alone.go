@@ -37,7 +37,17 @@ func (set *CheckerSet) allowForNoDelay(log *history.Log, out *outcome.Outcome) {
 	out.Verdict, out.Reason = withoutFaults.Verdict, withoutFaults.Reason
 }
 
-// marksItsTest reports whether the role runs one of our libraries for existing tests, which declare where the test begins.
+// marksItsTest reports whether the role runs one of our libraries for test frameworks. Those declare where an existing test begins.
 func (r Role) marksItsTest() bool {
 	return r.Command != nil && slices.ContainsFunc(r.Command.Args, func(arg string) bool { return arg == "zoobreak.SimulatedTest" || arg == "--zoobreak-inner" })
+}
+
+// testClients returns the clients that have such a role.
+func (s *Scenario) testClients(p *Plan) (all []int) {
+	for client := 1; client <= p.Clients; client++ {
+		if role, _ := roleOf(s.Roles, client); role.marksItsTest() {
+			all = append(all, client)
+		}
+	}
+	return all
 }

@@ -109,14 +109,30 @@ func TestSlowThreadsInAnyProcess(t *testing.T) {
 	}
 }
 
-func TestAWholePoolIsLateAndAnAssertionInAThreadFails(t *testing.T) {
+func TestAWholePoolIsLate(t *testing.T) {
 	l := enterRaces(t, "/usr/bin/javac", "java", "-cp", "classes", "example.zookeeper.util.Pool")
 	if l == nil {
 		return
 	}
 	l.shell("/usr/bin/javac -d classes Pool.java")
-	report := l.huntRace(1, "--no-ensemble", "--with=threads", "--seeds=1..100", "--shrink=0")
+	report := l.huntRace(1, "--no-ensemble", "--with=threads", "--seeds=1..100", "--strict", "--shrink=0")
 	require.Regexp(t, `(?s)rule background-crash.*ready without a value.*deterministic, replayed 1 of 1`, report)
 	l.program = append(l.program, "careful")
 	require.Regexp(t, `Threads were late at [1-9]\d* of the \d+ points`, l.huntRace(0, "--no-ensemble", "--with=threads", "--seeds=1..8"))
+}
+
+func TestAnAssertionInAThreadFailsOnlyATestOfAFramework(t *testing.T) {
+	l := enterRaces(t, "/usr/bin/javac")
+	if l == nil {
+		return
+	}
+	l.shell("/usr/bin/javac -d classes Asserts.java SimulatedTest.java")
+	for main, want := range map[string]string{
+		"example.Asserts":        "warning: background-crash is violated",
+		"zoobreak.SimulatedTest": "rule background-crash [bug]",
+	} {
+		l.program = []string{"java", "-cp", "classes", main}
+		r := l.zoobreak("run", "--no-ensemble", "--no-faults")
+		require.Contains(t, r.out+r.err, want)
+	}
 }

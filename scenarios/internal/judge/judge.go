@@ -29,6 +29,8 @@ type Run struct {
 	Faults []Fault // those at which a program may give up, in the order in which they began
 	// InGo says that the programs are Go functions, which commonly return on an error without a word.
 	InGo bool
+	// Tests are the clients that run a test of a framework, through one of our libraries.
+	Tests []int
 	// Beyond says that the plan may exceed the fault model, and Lasting that some of its faults never end.
 	Beyond, Lasting bool
 	// BrokenChecker says that a checker in another language has broken down.

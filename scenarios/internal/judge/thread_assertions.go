@@ -12,7 +12,7 @@ import (
 
 var assertionLibrary = regexp.MustCompile(`^(org\.)?(junit|opentest4j|assertj|hamcrest|testng|mockito)\.|^kotlin\.test\.`)
 
-// requireThreadAssertions makes the rule about threads binding for a client's own assertions in Java, as pytest's plugin does for
+// requireThreadAssertions makes the rule about threads binding for a test's own assertions in Java, as pytest's plugin does for
 // Python. It moves their entries to a check of the outcome.
 func (j *judge) requireThreadAssertions(out *outcome.Outcome) {
 	for _, e := range j.entries {
@@ -32,7 +32,7 @@ func (j *judge) requireThreadAssertions(out *outcome.Outcome) {
 // isThreadAssertion is false for an assert statement of a well-known library, such as an embedded server.
 func (j *judge) isThreadAssertion(e *entry) bool {
 	c, found := runchecks.BackgroundCrashOf(j.Log, e.Finding)
-	if !found || c.Client <= 0 || c.Command != "" || e.failure == nil || e.failure.after != "" {
+	if !found || !slices.Contains(j.run.Tests, c.Client) || c.Command != "" || e.failure == nil || e.failure.after != "" {
 		return false
 	}
 	x := c.Failure
