@@ -60,6 +60,9 @@ func PrepareArchives(roles []resolved.Role, v *view.View, rules engine.Rules, ma
 		if rules.ArchivePerTest || !a.addModule(r.Name, program.ModuleArchives(p, rules.SmallModuleArchives), maker) {
 			complete = a.add(r.Name, p, maker.Training, rules) && complete
 		}
+		if archives := cmp.Or(a.ofModules[r.Name], a.ofHosts[r.Name]); archives != nil {
+			archives.NeverRelocated = rules.UnrelocatedArchives
+		}
 	}
 	if complete {
 		return a

@@ -32,6 +32,9 @@ type Archives struct {
 	lists map[int][]string
 	// module is the JVM of ModuleArchives, or nil.
 	module *JVM
+
+	// NeverRelocated is the rule UnrelocatedArchives.
+	NeverRelocated bool
 }
 
 type archiveIndex struct {
@@ -143,6 +146,7 @@ type sharing struct {
 	options   []string
 	classPath string // replaces the user's, if it is not empty
 	unlisted  []string
+	relocated bool // the JVM must move the archive, which makes it writable
 }
 
 func indexedOf(j *JVM, isDirectory func(string) bool) indexedJVM {
@@ -171,7 +175,7 @@ func (a *Archives) share(j *JVM) sharing {
 	if j.Host.MayHaveReplaced(jvm.pathsOf(found.entries)) { // the JVM compares only the sizes of jars, and their times in seconds
 		return sharing{}
 	}
-	return sharing{[]string{"-XX:SharedArchiveFile=" + lentArchive(i), quiet}, found.extended, found.directories}
+	return sharing{[]string{"-XX:SharedArchiveFile=" + lentArchive(i), quiet}, found.extended, found.directories, !a.NeverRelocated && writesToArchive(j, found.jars)}
 }
 
 func (j indexedJVM) equal(other indexedJVM) bool {

@@ -29,7 +29,7 @@ var leanJVM = []jvmOption{
 	{text: "-XX:-UseDynamicNumberOfCompilerThreads", first: 11},
 	{text: "-XX:StackShadowPages=10"},
 	{text: "-XX:GuaranteedSafepointInterval=0", isDiagnostic: true},
-	{text: "-XX:ArchiveRelocationMode=0", first: 14, isDiagnostic: true},
+	{text: fixedArchive, first: 14, isDiagnostic: true},
 	{text: "-XX:AsyncDeflationInterval=0", first: 15, isDiagnostic: true},
 }
 
@@ -185,6 +185,9 @@ func (p *Program) Launch(j *JVM, isCheck bool) (l Launch) {
 		shared.options = append(p.JVMOptions(&j.Program), quiet)
 	case p.Archives != nil:
 		shared = p.Archives.share(j)
+	}
+	if i := slices.Index(options, fixedArchive); i >= 0 && shared.relocated {
+		options[i] = relocatedArchive
 	}
 	l = Launch{Of: j, Args: slices.Concat(j.Args[:1], options, shared.options), Replaced: 1, Unlisted: shared.unlisted}
 	if at := parseCommandLine(j.Args).classPathAt; at > 0 && shared.classPath != "" {

@@ -54,7 +54,7 @@ func parse(content []byte) (c class) {
 	r := &reader{rest: content}
 	r.bytes(8) // the magic number and the version
 	r.readPool()
-	r.skipMembers()
+	r.readMembers()
 	bootstraps := r.bootstraps()
 	for _, k := range r.pool {
 		switch {
@@ -88,16 +88,17 @@ func (r *reader) readPool() {
 	}
 }
 
-// skipMembers passes the class's modifiers and supertypes, its fields and its methods.
-func (r *reader) skipMembers() {
+// readMembers passes the class's modifiers and supertypes, its fields and its methods. It returns their attributes Code.
+func (r *reader) readMembers() (codes [][]byte) {
 	r.bytes(6)
 	r.bytes(2 * r.number(2))
 	for range 2 {
 		for range r.number(2) {
 			r.bytes(6)
-			r.attribute("")
+			codes = append(codes, r.attribute("Code"))
 		}
 	}
+	return codes
 }
 
 // attribute passes a list of attributes, and returns the content of the named one.

@@ -140,19 +140,21 @@ func (l *list) addWithUses(name string) {
 }
 
 // read returns an empty class for a file that is nil or damaged.
-func read(f *zip.File) class {
+func read(f *zip.File) class { return parse(contentOf(f)) }
+
+func contentOf(f *zip.File) []byte {
 	const largest = 16 << 20
 	if f == nil {
-		return class{}
+		return nil
 	}
 	r, err := f.Open()
 	if err != nil {
-		return class{}
+		return nil
 	}
 	defer r.Close()
 	content, err := io.ReadAll(io.LimitReader(r, largest))
 	if err != nil {
-		return class{}
+		return nil
 	}
-	return parse(content)
+	return content
 }

@@ -45,3 +45,10 @@ func TestADamagedClassNamesNoMoreThanAWholeOne(t *testing.T) {
 		require.Empty(t, parse(damaged).lambdas)
 	}
 }
+
+func TestASubroutineIsToldFromAnOperand(t *testing.T) {
+	code := func(b ...byte) []byte { return append([]byte{0, 1, 0, 2, 0, 0, 0, byte(len(b))}, b...) }
+	require.True(t, callsSubroutine(code(0xa8, 0, 4, 0xb1, 0x4c, 0xa9, 1)), "jsr, return, astore_1, ret")
+	require.False(t, callsSubroutine(code(0x10, 0xa8, 0x10, 0xa9, 0xb1)), "bipush, bipush, return")
+	require.False(t, callsSubroutine(nil))
+}
