@@ -21,14 +21,19 @@ CONFIGURATION_FILES = ("pytest.toml", ".pytest.toml", "pytest.ini", ".pytest.ini
 
 def name_of(item: pytest.Item) -> str:
     """Returns the word that selects a test, from where pytest was started."""
-    return "::".join([os.path.relpath(item.path, item.config.invocation_params.dir), *names_of(item)])
+    return "::".join([_file_of(item), *names_of(item)])
 
 
-def inner_pytest(item: pytest.Item) -> list[str]:
-    return [sys.executable, "-m", "pytest", "-s", INNER, *_forwarded(item.config), *_configuration(item.config), name_of(item)]
+def _file_of(item: pytest.Item) -> str:
+    return os.path.relpath(item.path, item.config.invocation_params.dir)
 
 
-def replay_command(item: pytest.Item) -> str:
+def inner_pytest(item: pytest.Item, with_its_file: bool = False) -> list[str]:
+    tests = [*[_file_of(item)] * with_its_file, name_of(item)]
+    return [sys.executable, "-m", "pytest", "-s", INNER, *_forwarded(item.config), *_configuration(item.config), *tests]
+
+
+def replay_command(item: pytest.Item, with_its_file: bool = False) -> str:
     """It must run the test, also if the user has needed an option or a variable for that."""
     config = item.config
     words = [*_how_pytest_starts(), *_forwarded(config)]
@@ -42,7 +47,7 @@ def replay_command(item: pytest.Item) -> str:
         words.append(NO_SKIPS)
     if config.getoption("--zoobreak-real"):
         words.append("--zoobreak-real")
-    return shlex.join([*words, name_of(item)]) + " --zoobreak-plan={plan}"
+    return shlex.join([*words, _file_of(item) if with_its_file else name_of(item)]) + " --zoobreak-plan={plan}"
 
 
 def _forwarded(config: pytest.Config) -> list[str]:

@@ -30,6 +30,8 @@ class Result(TypedDict, total=False):
     frames: list[Frame]
     report: str
     warnings: list[str]
+    without_faults: str
+    expected_failure: str
 
 
 def binary() -> str:

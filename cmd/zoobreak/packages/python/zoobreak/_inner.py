@@ -18,6 +18,7 @@ from . import _arguments, _decided, _exceptions
 from ._body import Body
 from ._client import Client
 from ._declarations import reachable
+from ._existing import Existing
 from ._hunt import SetupError
 from ._output import emit
 from ._scope import checks_of
@@ -50,6 +51,7 @@ class Inner:
                  is_existing: Callable[[pytest.Item], bool]) -> None:
         self.must_finish, self.variables, self.is_existing = must_finish, variables, is_existing
         self.existing = False  # the test was not written for zoobreak, and has no ensemble
+        self.native = Existing()
         self.collected: list[pytest.Item] = []
         self.name = ""  # of the test, once it is found
         self.differences: list[str] = []  # warnings about its arguments
@@ -118,6 +120,7 @@ class Inner:
         self.existing = self.is_existing(item)
         if self.existing:
             session.config.pluginmanager.register(Body(item))
+            session.items[:] = self.native.take(item, self.collected)
         if not self.must_finish(item):
             self.client = Client() if FIXTURE in getattr(item, "fixturenames", ()) else None
             self.stopping = Stopping(self.client, self.declare, self.give_up_teardown)
@@ -143,13 +146,13 @@ class Inner:
 
     def pytest_runtest_setup(self) -> None:
         self.enter("setup")
-        if self.existing:
+        if self.existing and not self.native.in_companion:
             reachable("the test begins")  # from here on, a failure is no set-up error
             sleep(0.001)  # seeds share the start-up until time passes
 
     def pytest_runtest_call(self) -> None:
         self.enter("call")
-        self.attempts += 1
+        self.attempts += not self.native.in_companion
         if self.stopping is not None and self.stopping.interrupted:  # the signal came between two phases
             raise Stopped(0)
 
@@ -204,8 +207,11 @@ class Inner:
 
     def judge(self, report: pytest.TestReport, error: BaseException | None) -> None:
         """Takes a report as other plugins have left it. One may have excused an exception, but not by a second attempt."""
+        if self.native.in_companion:
+            return
         if self.existing and report.skipped:
-            reachable(f"the test skips itself: {error}")
+            expected = getattr(report, "wasxfail", None)
+            reachable(f"the test skips itself: {error}" if expected is None else f"the test fails as expected: {expected or self.name}")
             self.ran = True
             return
         if error is not None and self.is_part_of_stopping(error) or report.passed and (error is None or self.attempts <= 1):

@@ -26,8 +26,9 @@ def watch_threads(failed: Callable[[BaseException], None]) -> None:
         if error is not None and not isinstance(error, SystemExit):
             # zoobreak knows a thread's crash by the text that Python prints for it.
             name = crash.thread.name if crash.thread else threading.get_ident()
-            emit_error(f"Exception in thread {name}:\n" + "".join(traceback.format_exception(type(error), error, error.__traceback__)))
-            if _is_assertion_of_test(error) and not _is_ignored():
+            stack = "".join(traceback.format_exception(type(error), error, error.__traceback__))
+            emit_error(f"Exception in thread {name}:\n{stack}")
+            if _is_assertion_of_test(error) and not _is_ignored(f"Exception in thread {name}\n\n{stack}"):
                 failed(error)
         if owner.startswith("_pytest"):  # the project may have made pytest's warning an error
             former(crash)
@@ -41,6 +42,9 @@ def _is_assertion_of_test(error: BaseException) -> bool:
     return isinstance(error, FAILURES) and any(is_users(frame.filename) for frame in frames)
 
 
-def _is_ignored() -> bool:
-    actions = [action for action, _, category, _, _ in warnings.filters if category is pytest.PytestUnhandledThreadExceptionWarning]
+def _is_ignored(warning: str) -> bool:
+    """Takes the text of pytest's warning. A filter counts if it names that or its category, and not if it hides all warnings."""
+    kind = pytest.PytestUnhandledThreadExceptionWarning
+    actions = [action for action, message, category, _, _ in warnings.filters
+               if category is kind or issubclass(kind, category) and message and message.match(warning)]
     return actions[:1] == ["ignore"]

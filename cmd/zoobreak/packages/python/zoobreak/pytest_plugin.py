@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import dataclasses
 import difflib
+import json
 import os
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -18,7 +19,7 @@ from pathlib import Path
 
 import pytest
 
-from . import _arguments, _settings
+from . import _arguments, _existing, _settings
 from ._client import Client
 from ._commands import COMMAND_LINE, INNER, NO_SKIPS, inner_pytest, name_of, replay_command
 from ._display import PROGRESS, RESULT, Display, failure_of, show_doubts, show_progress
@@ -106,6 +107,7 @@ def pytest_configure(config: pytest.Config) -> None:
     config.stash[COLLECTED] = list[pytest.Item]()
     if config.getoption(INNER):
         inner = Inner(must_finish, lambda item: list(options_of(item).values().values()), lambda item: not options_of(item).ensemble)
+        config.pluginmanager.register(inner.native)
         config.pluginmanager.register(inner, INNER_PLUGIN)
         config.pluginmanager.register(FinalReports(inner))
     else:
@@ -174,7 +176,9 @@ def run_before(body: Callable[[], None], item: pytest.Item) -> None:
 
 def run(item: pytest.Item) -> None:
     try:
-        result = hunt_item(item, options_of(item))
+        options = options_of(item)
+        attempt = partial(hunt_item, item, options)
+        result = attempt({}) if options.ensemble else _existing.hunt(item, needs_no_ensemble, attempt)
     except SetupError as e:
         result = Result(verdict="error", headline=str(e))
     except pytest.fail.Exception as e:  # from the signal of pytest-timeout
@@ -182,12 +186,19 @@ def run(item: pytest.Item) -> None:
         result = Result(verdict="undecided", headline=f"{e} The hunt has no verdict; it was at: {progress}. "
                         "A timeout is for all plans and seeds, in real time: give this test @pytest.mark.timeout(0).")
     item.stash[RESULT] = result
+    if "expected_failure" in result:
+        pytest.xfail(result["expected_failure"])
     if result["verdict"] == "skipped":
         pytest.skip(result["headline"])
     if result["verdict"] != "pass":
         failure = failure_of(item, result)
         __tracebackhide__ = failure.__traceback__ is not None  # pytest complains if all frames are hidden
         raise failure
+
+
+def needs_no_ensemble(item: pytest.Item) -> bool:
+    markers = list(item.iter_markers("zoobreak"))  # the closest first
+    return not next((marker.kwargs["ensemble"] for marker in markers if "ensemble" in marker.kwargs), bool(markers))
 
 
 def options_of(item: pytest.Item) -> Options:
@@ -210,7 +221,7 @@ def keywords_near(wrong: object) -> str:
     return f"did you mean {near[0]}?" if near else "its keywords are " + ", ".join(KEYWORDS)
 
 
-def hunt_item(item: pytest.Item, options: Options) -> Result:
+def hunt_item(item: pytest.Item, options: Options, handover: _existing.Handover) -> Result:
     """Paths are relative to where pytest was started, so that the commands in reports work from there."""
     config, cwd = item.config, item.config.invocation_params.dir
     plans = plans_of(item)
@@ -219,7 +230,7 @@ def hunt_item(item: pytest.Item, options: Options) -> Result:
     flags = [
         "--plans=" + os.path.relpath(plans, cwd),
         "--out=" + os.path.join("zoobreak-out", module, plans.name),
-        "--replay-command=" + replay_command(item),
+        "--replay-command=" + replay_command(item, "tests" in handover),
         "--test-name=" + name_of(item),
         "--framework=pytest",
         *(f"--{name}={value}" for name in ("plan", "runs", "debug") if (value := config.getoption(f"--zoobreak-{name}"))),
@@ -233,19 +244,22 @@ def hunt_item(item: pytest.Item, options: Options) -> Result:
         *repeated("--warn=property-untested", left_out(item)),
     ]
     if options.scenario is None:
-        return hunt_clients(item, options, flags)
+        return hunt_clients(item, options, flags, handover)
     return hunt([*flags, "--", os.path.relpath(scenario_of(item, options), cwd)], cwd, options.values(), partial(show_progress, item))
 
 
-def hunt_clients(item: pytest.Item, options: Options, flags: list[str]) -> Result:
+def hunt_clients(item: pytest.Item, options: Options, flags: list[str], handover: _existing.Handover) -> Result:
     env = {_arguments.VARIABLE: _arguments.export(item)} if _arguments.arguments_of(item) else {}
+    if handover:
+        env[_existing.VARIABLE] = json.dumps(handover)
     passed_on = [*env, *(name for name in PLUGIN_VARIABLES if name in os.environ)]
     flags = [*flags, *repeated("--env", passed_on), *options.program_flags(), *["--finish=false"] * (not must_finish(item))]
     if options.servers is not None:
         flags.append("--servers=" + os.path.relpath(scenario_file(item, options.servers), item.config.invocation_params.dir))
     if not options.ensemble and properties_of(item):
         flags.append(f"--warn=property-untested={item.name} has ensemble=False, so there is no tree, and its properties are not checked")
-    return hunt([*flags, "--", *inner_pytest(item)], item.config.invocation_params.dir, env, partial(show_progress, item))
+    program = inner_pytest(item, "tests" in handover)
+    return hunt([*flags, "--", *program], item.config.invocation_params.dir, env, partial(show_progress, item))
 
 
 def checker_of(item: pytest.Item, options: Options) -> list[str]:
