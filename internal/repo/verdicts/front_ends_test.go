@@ -118,7 +118,7 @@ const javaTest = `class Test%d extends %s {
 }
 `
 
-const debianJars = `zookeeper zookeeper-jute slf4j-api slf4j-nop opentest4j apiguardian-api picocli
+const debianJars = `junit4 hamcrest zookeeper zookeeper-jute slf4j-api slf4j-nop opentest4j apiguardian-api picocli
 	junit-jupiter-api junit-jupiter-engine junit-jupiter-params junit-platform-commons junit-platform-engine junit-platform-launcher
 	junit-platform-console junit-platform-reporting`
 
@@ -140,6 +140,10 @@ func prepareJUnit(t *testing.T, project string, programs []program) func(program
 	require.NoError(t, os.WriteFile(tests, source, 0o666))
 	library, err := filepath.Glob(filepath.Join(*libraries, "java/src/main/java/zoobreak/*.java"))
 	require.NoError(t, err)
+	// These tests are Jupiter's, so an empty class saves them from needing TestNG.
+	withoutTestNG := filepath.Join(project, "TestNgRun.java")
+	require.NoError(t, os.WriteFile(withoutTestNG, []byte("package zoobreak; class TestNgRun { static void run(Object test) {} }"), 0o666))
+	library = append(slices.DeleteFunc(library, func(file string) bool { return strings.HasPrefix(filepath.Base(file), "TestNg") }), withoutTestNG)
 	classPath := strings.Join(append(jars, classes), ":")
 	run(t, append([]string{"javac", "-J-XX:TieredStopAtLevel=1", "-cp", classPath, "-d", classes, tests, "testdata/Puppet.java"}, library...)...)
 	run(t, "cp", "-r", filepath.Join(*libraries, "java/src/main/resources/META-INF"), classes)

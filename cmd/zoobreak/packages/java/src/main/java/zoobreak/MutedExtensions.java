@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -60,9 +62,11 @@ final class MutedExtensions implements InvocationHandler {
         } catch (ReflectiveOperationException | RuntimeException otherJUnit) {
             reached = false;
         }
-        if (!reached && !context.getTestMethod().isPresent() && hasOthers(context.getRequiredTestClass())) {
-            Build.warn("test-differs", "the extensions of " + context.getRequiredTestClass().getSimpleName()
-                + " also run outside the simulator; to prevent that, use JUnit 5.11 to 6 on the class path");
+        Class<?> type = context.getRequiredTestClass();
+        boolean runOutside = reached ? hasProviders(type) && hasOthers(type, BeforeAllCallback.class) : hasOthers(type, Extension.class);
+        if (runOutside && !context.getTestMethod().isPresent()) {
+            Build.warn("test-differs", "the extensions of " + type.getSimpleName() + " also run outside the simulator; "
+                + (reached ? "its providers or conditions may need them" : "to prevent that, use JUnit 5.11 to 6 on the class path"));
         }
     }
 
@@ -109,10 +113,12 @@ final class MutedExtensions implements InvocationHandler {
         return !isWrapped && !extension.getClass().getName().matches("(zoobreak|org\\.junit\\.jupiter\\.(api|engine|params))\\..*");
     }
 
-    private static boolean hasOthers(Class<?> type) {
-        return !AnnotationSupport.findAnnotatedFields(type, RegisterExtension.class).isEmpty()
-            || AnnotationSupport.findRepeatableAnnotations(type, ExtendWith.class).stream().flatMap(with -> Stream.<Class<?>>of(with.value()))
-                .anyMatch(other -> !other.getName().matches("(zoobreak|org\\.(junit|springframework))\\..*"));
+    private static boolean hasOthers(Class<?> type, Class<? extends Extension> kind) {
+        Stream<Class<?>> ofFields = AnnotationSupport.findAnnotatedFields(type, RegisterExtension.class).stream()
+            .filter(field -> Modifier.isStatic(field.getModifiers())).map(Field::getType);
+        Stream<Class<?>> named = AnnotationSupport.findRepeatableAnnotations(type, ExtendWith.class).stream()
+            .flatMap(with -> Stream.<Class<?>>of(with.value())).filter(each -> !each.getName().matches("(zoobreak|org\\.springframework)\\..*"));
+        return Stream.concat(ofFields, named).anyMatch(kind::isAssignableFrom);
     }
 
     private static Object wrap(Object extension) {
