@@ -15,15 +15,23 @@ const (
 	hugePlan  = 1 << 30
 )
 
+// copiesOfPlan is the least memory that reading a plan takes, as a multiple of its size.
+const copiesOfPlan = 7
+
 var planBeginning = regexp.MustCompile(`^\W*\{\s*"(repro|version)"\s*:\s*\d+\s*,\s*"(package|tags|rule|tier|engine|go|plan|scenario)"`)
 
 // tooLargeError is about a file that was not read.
 type tooLargeError struct {
 	path  string
 	limit int
+	// forMemory says that the limit follows from this process's memory.
+	forMemory bool
 }
 
 func (e *tooLargeError) Error() string {
+	if e.forMemory {
+		return fmt.Sprintf("%s: it has more than %d MiB, which is too much for the memory limit of this process; raise that, or move it elsewhere", e.path, e.limit>>20)
+	}
 	return fmt.Sprintf("%s: it has more than %d MiB, and is not a plan; move it elsewhere", e.path, e.limit>>20)
 }
 
@@ -37,19 +45,23 @@ func readPlanFile(path string) ([]byte, error) {
 		return nil, err
 	}
 	defer f.Close()
+	fits := max(largePlan, int(min(memoryRoom(os.DirFS("/"))/copiesOfPlan, hugePlan)))
+	tooLarge := &tooLargeError{path: path, limit: fits, forMemory: fits < hugePlan}
 	if info, err := f.Stat(); err == nil && info.Size() > hugePlan {
-		return nil, &tooLargeError{path, hugePlan}
+		return nil, &tooLargeError{path: path, limit: hugePlan}
+	} else if err == nil && info.Size() > int64(fits) {
+		return nil, tooLarge
 	}
 	text, err := io.ReadAll(io.LimitReader(f, largePlan+1))
 	if err != nil || len(text) <= largePlan {
 		return text, err
 	}
 	if !planBeginning.Match(bytes.ReplaceAll(text[:1024], []byte{0}, nil)) { // without the zeros of UTF-16
-		return nil, &tooLargeError{path, largePlan}
+		return nil, &tooLargeError{path: path, limit: largePlan}
 	}
 	all := bytes.NewBuffer(text)
-	if _, err = all.ReadFrom(io.LimitReader(f, hugePlan-largePlan)); all.Len() > hugePlan {
-		return nil, &tooLargeError{path, hugePlan}
+	if _, err = all.ReadFrom(io.LimitReader(f, int64(fits-largePlan))); all.Len() > fits {
+		return nil, tooLarge
 	}
 	return all.Bytes(), err
 }
