@@ -45,12 +45,6 @@ final class JUnit4Run extends RunListener {
 
     static String idOf(Description description) { return Values.withoutIdentities(description.getDisplayName()); }
 
-    static Field field(Class<?> type, String name) throws NoSuchFieldException {
-        Field field = type.getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
-    }
-
     /** No listener learns where the set-up ends. So this replaces the test's method in the usual runners; in others all is the body. */
     private void watchBody(Object runner) {
         if (!(runner instanceof ParentRunner)) {
@@ -58,7 +52,7 @@ final class JUnit4Run extends RunListener {
         }
         List<Description> descriptions = ((Runner) runner).getDescription().getChildren();
         try {
-            Field filtered = field(ParentRunner.class, "filteredChildren");
+            Field filtered = Fields.of(ParentRunner.class, "filteredChildren");
             List<Object> children = new ArrayList<>(Optional.ofNullable((Collection<?>) filtered.get(runner)).orElse(Collections.emptyList()));
             if (children.size() != descriptions.size()) {
                 return;

@@ -55,7 +55,7 @@ final class MutedExtensions implements InvocationHandler {
     static synchronized void mute(ExtensionContext context) {
         boolean reached = false;
         try {
-            Object registry = field(ExtensionContext.class.getMethod("getExecutableInvoker").invoke(context), "extensionRegistry");
+            Object registry = Fields.read(ExtensionContext.class.getMethod("getExecutableInvoker").invoke(context), "extensionRegistry");
             for (; registry != null; registry = parentOf(registry)) {
                 reached |= wrapAll(registry);
             }
@@ -73,7 +73,7 @@ final class MutedExtensions implements InvocationHandler {
     /** Later versions copy the extensions of the parent, and have no link to it. */
     private static Object parentOf(Object registry) throws ReflectiveOperationException {
         try {
-            return field(registry, "parent");
+            return Fields.read(registry, "parent");
         } catch (NoSuchFieldException e) {
             return null;
         }
@@ -82,7 +82,7 @@ final class MutedExtensions implements InvocationHandler {
     /** Reports whether the registry has our own extension, and so those beside it. JUnit is iterating, so the list keeps its size. */
     @SuppressWarnings("unchecked")
     private static boolean wrapAll(Object registry) throws ReflectiveOperationException {
-        List<Object> entries = (List<Object>) field(registry, "registeredExtensions");
+        List<Object> entries = (List<Object>) Fields.read(registry, "registeredExtensions");
         boolean hasOurs = false;
         for (int i = 0; i < entries.size(); i++) {
             Object entry = entries.get(i);
@@ -100,12 +100,6 @@ final class MutedExtensions implements InvocationHandler {
         Method method = entry.getDeclaredMethod(name, parameters);
         method.setAccessible(true);
         return method;
-    }
-
-    private static Object field(Object owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(owner);
     }
 
     private static boolean isForeign(Object extension) {

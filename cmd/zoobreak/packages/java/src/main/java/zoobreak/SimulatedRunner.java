@@ -134,9 +134,9 @@ public final class SimulatedRunner extends Runner implements Filterable, Sortabl
     private static List<String> listenersOf(RunNotifier notifier) {
         try {
             List<Object> listeners = new ArrayList<>();
-            for (Object each : (List<?>) JUnit4Run.field(RunNotifier.class, "listeners").get(notifier)) {
+            for (Object each : (List<?>) Fields.of(RunNotifier.class, "listeners").get(notifier)) {
                 boolean isWrapped = each.getClass().getSimpleName().equals("SynchronizedRunListener");
-                listeners.add(isWrapped ? JUnit4Run.field(each.getClass(), "listener").get(each) : each);
+                listeners.add(isWrapped ? Fields.read(each, "listener") : each);
             }
             return Listeners.names(listeners.stream());
         } catch (ReflectiveOperationException olderJUnit) {

@@ -2,6 +2,7 @@ package zoobreak;
 
 import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.testng.IAlterSuiteListener;
@@ -51,12 +52,31 @@ final class TestNgSuites implements IAlterSuiteListener {
             return;
         }
         Stream<Object> listeners = Stream.concat(testNg.getSuiteListeners().stream(), testNg.getTestListeners().stream());
-        entry.setClass(TestNgClass.stubOf(type, Listeners.names(listeners)));
+        Class<?> stub = TestNgClass.stubOf(type, Listeners.names(listeners));
+        try {
+            introduceToEngine(type, stub);
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            IgnoredAnnotations.warn(type, "zoobreak does not know this version of testng-engine (" + e + ")");
+            return;
+        }
+        entry.setClass(stub);
         for (Class<?> nested : type.getClasses()) { // TestNG runs them with their class, and the stub has none
             if (!TestNgClass.testsOf(nested).isEmpty() && classesOf(test).noneMatch(other -> other.getName().equals(nested.getName()))) {
                 XmlClass added = new XmlClass(nested);
                 test.setXmlClasses(Stream.concat(test.getXmlClasses().stream(), Stream.of(added)).collect(Collectors.toList()));
                 replace(added, test);
+            }
+        }
+    }
+
+    /** The engine for JUnit's platform knows a class by its identity, and would drop the tests of its stub. */
+    @SuppressWarnings("unchecked")
+    private void introduceToEngine(Class<?> type, Class<?> stub) throws ReflectiveOperationException {
+        for (Object listener : testNg.getTestListeners()) {
+            if (listener.getClass().getName().equals("org.junit.support.testng.engine.DiscoveryListener")) {
+                Object engine = Fields.read(listener, "engineDescriptor");
+                Map<Class<?>, Object> descriptors = (Map<Class<?>, Object>) Fields.read(engine, "classDescriptorsByTestClass");
+                descriptors.putIfAbsent(stub, descriptors.get(type));
             }
         }
     }
