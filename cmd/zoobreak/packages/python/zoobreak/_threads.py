@@ -1,6 +1,7 @@
 """Makes the crash of a thread known at once. pytest would keep it until the test ends, and then only warn."""
 from __future__ import annotations
 
+import re
 import threading
 import traceback
 import warnings
@@ -46,5 +47,5 @@ def _is_ignored(warning: str) -> bool:
     """Takes the text of pytest's warning. A filter counts if it names that or its category, and not if it hides all warnings."""
     kind = pytest.PytestUnhandledThreadExceptionWarning
     actions = [action for action, message, category, _, _ in warnings.filters
-               if category is kind or issubclass(kind, category) and message and message.match(warning)]
+               if category is kind or issubclass(kind, category) and message and re.match(message, warning)]
     return actions[:1] == ["ignore"]
