@@ -206,7 +206,9 @@ def _serve(properties: Iterable[tuple[str, Callable[..., object]]], failures: tu
         pipe.send(getattr(check, _KIND), name, *(["stateless"] if is_stateless(check) else []))
     pipe.send("ready")
     while True:
-        pipe.send(*_call(checks[pipe.receive()[1].decode()], Tree(pipe), failures))
+        words = pipe.receive()
+        if words[:1] == [b"check"]:
+            pipe.send(*_call(checks[words[1].decode()], Tree(pipe), failures))
 
 
 def _call(check: Callable[..., object], tree: Tree, failures: tuple[type[BaseException], ...]) -> list[str | int]:
