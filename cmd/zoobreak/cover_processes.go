@@ -8,11 +8,13 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"sync"
 
 	"github.com/zoobreak/zoobreak/internal/host/cover"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -22,9 +24,19 @@ import (
 // coverageFolder, below --out, has the data files. In the project they would change the runs of a program that lists it.
 const coverageFolder = "coverage"
 
-// coversProcesses reports whether the setting cover is about the user's programs, and not about zoobreak's own code.
+// coversProcesses reports whether the setting cover is about the user's programs, and not about zoobreak's own code. On its
+// own, the flag means the latter unless a command names Java or Python.
 func (f huntFlags) coversProcesses(hunted []*scenarios.Scenario) bool {
+	if f.set.Origin("cover").Source == settings.Flag && len(f.test.folders) == 0 && !slices.ContainsFunc(hunted, namesJavaOrPython) {
+		return false
+	}
 	return f.set.Cover && !f.all && slices.ContainsFunc(hunted, hasUsersPrograms)
+}
+
+var javaOrPython = regexp.MustCompile(`(^|[/\s])(java|python[\d.]*|pytest)(\s|$)|\.(py|jar)\b`)
+
+func namesJavaOrPython(s *scenarios.Scenario) bool {
+	return slices.ContainsFunc(commandsOf(s), func(c *scenarios.Command) bool { return slices.ContainsFunc(c.Args, javaOrPython.MatchString) })
 }
 
 func hasUsersPrograms(s *scenarios.Scenario) bool {
