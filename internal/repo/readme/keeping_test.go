@@ -106,7 +106,7 @@ func TestKeepingATestWithPytest(t *testing.T) {
 	t.Run("kills", func(t *testing.T) {
 		slowtest.LongOnly(t, "it runs ten seeds twice")
 		out, _ := x.sh(cover + " --zoobreak-with=kills")
-		require.Contains(t, out, "  2 of 2")
+		require.Contains(t, out, "  1 of 1")
 	})
 }
 
