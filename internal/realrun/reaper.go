@@ -24,9 +24,9 @@ type reaper struct {
 const reaperScript = `trap '' HUP INT TERM
 while read -r line; do groups=$line; done
 for group in $groups; do kill -s KILL -- "-$group"; done
-session_of() { session=$4; }
+session_of() { group=$3 session=$4; }
 for stat in ${groups:+/proc/[0-9]*/stat}; do
-  read -r line <"$stat" && session_of ${line##*) } && case " $groups " in *" $session "*) kill -s KILL "${line%% *}" ;; esac
+  read -r line <"$stat" && session_of ${line##*) } && case " $groups " in *" $session "*) kill -s KILL -- "-$group" ;; esac
 done
 [ "$2" = "$1" ] || rm -f -- "$2"
 rm -rf -- "$1" || { sleep 1; chmod -R u+rwx "$1"; rm -rf -- "$1"; }`
