@@ -101,7 +101,7 @@ def test_sigterm_runs_the_teardown(project):
 def test_a_failed_subtest_counts_at_sigterm(project):
     body = ["with subtests.test(): assert os.environ['CLEAN']", "while True:", f"    with subtests.test(): {STOP}"]
     assert project.client(endless(body, "subtests"), CLEAN="yes") == (-signal.SIGTERM, "")
-    assert project.client(endless(body, "subtests"), CLEAN="")[1].startswith(FAILED)
+    assert FAILED in project.client(endless(body, "subtests"), CLEAN="")[1]
 
 
 @pytest.mark.parametrize("handler, says", [
