@@ -178,7 +178,7 @@ var Rows = []Row{
 	{
 		Name: "cover", Help: "measure code coverage, and list the error handling that no run reached",
 		Affects: Hunt,
-		field: func(s *Settings) value { return toggle{&s.Cover} },
+		field:   func(s *Settings) value { return toggle{&s.Cover} },
 	},
 	{
 		Name: "verbose", Short: "v", Help: "print findings in full, with counts and the results matrix",
