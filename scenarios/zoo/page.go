@@ -3,7 +3,6 @@ package zoo
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/node/bugs"
@@ -20,17 +19,25 @@ quickly a hunt finds each without knowing which is on.
 
 A test generates this page from the results that %s stores in testdata/zoo.jsonl.
 
-**Method.** Only the switch changes. Every bug is hunted in the same %d scenarios (%s). A finding counts if its plan passes
+**Method.** Each bug has a switch that turns it on, and the hunts differ only in that switch. Every bug is hunted in the same %d scenarios (%s). A finding counts if its plan passes
 without the switch. A third of the bugs, marked with a star, are held out from the tuning of strategies. A refuted-fix bug
 reproduces an upstream patch that turned out to be wrong. It sets two switches, and is found through the easier one.
 
 **This is not a blind test.** No scenario is there for one bug. But replication, api-wire and api-client draw, among much else,
-faults and settings that aim at these bugs, starred ones included. So do some audits.
+faults and settings that aim at these bugs, starred ones included. Some [audits of the servers](scenarios.md#audits) aim at them too.
 
 *Runs* and *CPU* are counted to the first finding of any rule. With several hunts per bug they are the median, with minimum and maximum,
 and a bug is *found* if most hunts find it; - is a hunt that found nothing within its budget. *Wave* is the difficulty from 1 to 3, as
 estimated before any hunt; bugs that ZooKeeper never had are in wave 3.
 
+`
+
+const savedPlans = `
+## Saved plans
+
+The plans that show these bugs are in [scenarios/testdata/bugs](../../scenarios/testdata/bugs), each under the name of its bug.
+At every commit, a test replays each plan with the bug and without it. If a plan no longer shows its bug, the test tries up to 30 other timing seeds.
+[The stored results](../../testdata/zoo.jsonl) say which strategy and scenario found each bug.
 `
 
 // elsewhere lists the known bugs that other switches cover.
@@ -58,9 +65,9 @@ func (all Results) WritePage(w io.Writer) error {
 	for _, i := range bugs.All() {
 		all.writeBug(&b, i)
 	}
-	all.writeRecord(&b)
+	b.WriteString(savedPlans)
 	b.WriteString(elsewhere)
-	b.WriteString("\n## What they do\n\n`zoobreak list bugs` describes each bug in one line, and `zoobreak explain BUG` shows step by step how it fails.\n")
+	b.WriteString("\n## What they do\n\n`zoobreak list bugs` describes each bug in one line, and `zoobreak explain BUG` shows step by step how it fails, and which rule must catch it.\n")
 	_, err := io.WriteString(w, b.String())
 	return err
 }
@@ -123,22 +130,6 @@ func (all Results) writeMissed(b *strings.Builder) {
 	for _, r := range all.Where(ofPortfolio).Where(Result.Missed) {
 		why := recorded(r.Bug).missedBecause
 		fmt.Fprintf(b, "| %s | %d | %v | %d | %s |\n", r.Bug, Wave(r.Bug), r.Budget, r.Reached(), why)
-	}
-}
-
-func (all Results) writeRecord(b *strings.Builder) {
-	b.WriteString("\n## Saved plans\n\nA test replays each *plan* at every commit, with the bug and without, and with up to 30 other timing seeds if its own no longer shows the bug. The link names the rule that must catch it.\n\n")
-	b.WriteString("| bug | found by | plan |\n|---|---|---|\n")
-	for _, i := range bugs.All() {
-		by, plan := "-", "-"
-		r, _ := all.best(i.Bug)
-		if n := slices.IndexFunc(r.Hunts, func(h Hunt) bool { return h.Found }); n >= 0 {
-			by = r.Hunts[n].By + " in " + r.Hunts[n].Scenario
-		}
-		if i.Found() {
-			plan = fmt.Sprintf("[%s](../../scenarios/testdata/bugs/%s.json)", i.Breaks, i.Bug)
-		}
-		fmt.Fprintf(b, "| %s | %s | %s |\n", i.Bug, by, plan)
 	}
 }
 
