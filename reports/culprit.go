@@ -111,6 +111,10 @@ func (moduleMethods) Lead(f Finding) string { return tell(f).leadText(f, true) }
 func (t timeline) leadText(f Finding, brief bool) string {
 	var b strings.Builder
 	log, opening := f.Outcome.History, "Look first at "
+	if end := t.cause.Unconnected; end != nil && t.blames {
+		b.WriteString(opening + "why " + log.HostName(end.Client) + " ended at " + end.At.String() + ", before it had connected.\n")
+		opening = "Then at "
+	}
 	var shown []recorded.Line
 	for _, l := range t.cause.Leads {
 		calls := culpritCalls(log.Annotations, l)

@@ -77,6 +77,14 @@ func TestAMistakeLeavesALeadAndItsFixNone(t *testing.T) {
 				s.do(count, "setData", "/count")
 			}
 		}, `first at app.go:11 count.*\n.*fails, like the attempts before it`},
+		"a restarted client does not retry its first connection": {func(s *programScript, fixed bool) {
+			s.cut()
+			s.fact(history.Fact{Kind: history.ClientStopped, Client: clientA})
+			if fixed {
+				s.do(s.stack("join", 11), "create", "/members/a")
+			}
+			s.fact(history.Fact{Kind: history.Returned, Client: clientA})
+		}, `first at why client A ended at .*, before it had connected(?s:.*)client A returns`},
 		"a thread is blocked": {func(s *programScript, fixed bool) {
 			s.sleep(s.stack("publish", 11), map[bool]string{false: "chan send", true: "time.Sleep"}[fixed], clock.Never)
 		}, `first at app.go:11 publish.*\n.*has waited in chan send`},

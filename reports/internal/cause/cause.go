@@ -72,6 +72,8 @@ type Cause struct {
 	Leads     []Lead // of a stall, the likeliest first
 	// Candidates are all leads that the stall has, so that their signs can be scored.
 	Candidates []Lead
+	// Unconnected is the end of a client that gave up before it had connected. It comes before all leads.
+	Unconnected *history.Fact
 	// Items are the ids of the items and deadlines that the evidence names, and Nodes the paths that it is about.
 	Items, Nodes []string
 }
@@ -144,11 +146,12 @@ func Choose(x *held.Index, v Violation) Cause {
 		c.addLostSessions(p)
 	}
 	c.addWatches()
+	unconnected := c.addReturns()
 	slices.SortStableFunc(c.steps, func(a, b Step) int { return a.Rank - b.Rank })
 	c.followWait()
 	c.linkCommits()
 	c.linkLateCommits()
-	found := Cause{Processes: c.processes(), Leads: c.leads, Candidates: candidates, Steps: c.steps, Items: c.tree.items}
+	found := Cause{Processes: c.processes(), Leads: c.leads, Candidates: candidates, Unconnected: unconnected, Steps: c.steps, Items: c.tree.items}
 	for _, p := range c.tree.nodes {
 		found.Nodes = append(found.Nodes, string(p))
 	}
