@@ -87,7 +87,7 @@ func (s *Seeds) excused() []string {
 		}
 		why := e.Name
 		if e.Seed != "" {
-			why += ", seed " + e.Seed
+			why += ", as in seed " + e.Seed
 		}
 		parts = append(parts, fmt.Sprintf("%d %s (%s)", e.Count, what, why))
 	}

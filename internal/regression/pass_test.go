@@ -62,7 +62,7 @@ func TestAPassNamesWhatWasExcusedAndDoesNotClaimWhatIsInDoubt(t *testing.T) {
 		{Checker: "grants", Count: 2, Ruling: recorded.Harmless, Excuse: recorded.Excused{Name: "fenced", Count: 2, Many: "overlaps", Seed: "7"}},
 		{Checker: "processes", Count: 1, Ruling: recorded.Doubted},
 	}}).Pass().Lines
-	assert.Subset(t, lines, []string{`Checked: "balanced", "sorted", mutual exclusion, stalls.`, "Excused: 2 overlaps (fenced, seed 7)."})
+	assert.Subset(t, lines, []string{`Checked: "balanced", "sorted", mutual exclusion, stalls.`, "Excused: 2 overlaps (fenced, as in seed 7)."})
 }
 
 func TestAnAcceptedWarningIsNamedAndNotShown(t *testing.T) {

@@ -57,7 +57,11 @@ func (r *Result) untested() (all []reports.Warning) {
 	}
 	for _, u := range verdict.FaultsOf(s.Results()).Unfired(r.Kinds...) {
 		if u.Asked || u.Vacuous {
-			all = append(all, Warning(warnings.FaultUntested, string(u.Kind), "%s", u))
+			w := Warning(warnings.FaultUntested, string(u.Kind), "%s", u)
+			if u.Totals.Fired+u.Totals.Refused == 0 {
+				w.Remedy = "run more seeds, and keep the program working; a fault misses if its target has ended, or the event that it waits for does not come"
+			}
+			all = append(all, w)
 		}
 	}
 	for _, sweep := range s.Sweeps {

@@ -41,9 +41,11 @@ func TestAnObservingRunCountsOnce(t *testing.T) {
 	s := newSummary(nil)
 	x := Run{Shared: []sharedRun{{
 		Name: "root 1", Ledger: []recorded.Entry{{Count: 1, Ruling: recorded.Doubted, Warning: "gave-up"}}, Warnings: []history.Warning{{Kind: "gave-up"}},
+		Attempts: []recorded.Property{{Kind: recorded.Attempt, Name: "lock", Judged: 5, Failed: 2}},
 	}}}
 	s.add(x, nil)
 	s.add(x, nil)
 	require.Equal(t, 1, s.Ledger.Reported)
 	require.Equal(t, 1, s.Warnings[0].Runs)
+	require.Equal(t, x.Shared[0].Attempts, recorded.Items(s.Recipes.Properties))
 }

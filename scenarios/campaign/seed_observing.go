@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
@@ -26,6 +27,8 @@ type sharedRun struct {
 	Ledger   []recorded.Entry  `json:"ledger"`
 	Seen     []Sight           `json:"seen,omitempty"`
 	Warnings []history.Warning `json:"warnings,omitempty"`
+	// Attempts are counted with the ledger, or a pass would excuse more failed calls than it saw.
+	Attempts []recorded.Property `json:"attempts,omitempty"`
 }
 
 // addObserved adds an observing run to the result of a seed. The seed has repeated one with a finding to report, unless it had
@@ -35,6 +38,10 @@ func (c *Config) addObserved(r *seedResult, o observation) {
 	shared := sharedRun{Name: fmt.Sprint(out.Scenario, o.run), Ledger: judge.Entries(out), Warnings: doubtsOf(out)}
 	if len(shared.Ledger) == 0 {
 		return
+	}
+	if out.Recipes != nil {
+		isOther := func(p recorded.Property) bool { return p.Kind != recorded.Attempt }
+		shared.Attempts = slices.DeleteFunc(slices.Clone(recorded.Items(out.Recipes.Properties)), isOther)
 	}
 	for _, f := range out.Findings() {
 		shared.Seen = append(shared.Seen, sightOf(f))
@@ -64,6 +71,9 @@ func (s *Summary) addShared(x Run, accept []string) {
 			continue
 		}
 		s.shared[shared.Name] = true
+		if len(shared.Attempts) > 0 {
+			s.Recipes = declared.Sum(s.Recipes, &recorded.Recipes{Properties: &shared.Attempts})
+		}
 		run := Run{Scenario: x.Scenario, Seed: x.Seed, Ledger: shared.Ledger, Seen: shared.Seen, Warnings: shared.Warnings}
 		s.balance(run, accept)
 		s.noteUnproven(run)

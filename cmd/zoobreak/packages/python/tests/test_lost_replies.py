@@ -69,5 +69,5 @@ def test_a_pass_says_what_was_tried(project):
     project.write("orders.py", ORDERS)
     project.write("test_a.py", TESTS)
     out = hunt(project, "-k", "not wrong", ZOOBREAK_STRICT="1")
-    assert "2 passed" in out and "tried 2 of 2 call sites" in out and "(lost-connection, seed 2)" in out
+    assert "2 passed" in out and "tried 2 of 2 call sites" in out and "(lost-connection, as in seed 2)" in out
     assert "no reply was lost, because only the test itself" in out
