@@ -38,7 +38,7 @@ var formats = []format{
 const formatsHead = `# The files of a finding
 
 A finding's directory holds all its data as JSON. The reports are rendered from these files, and
-` + "`zoobreak report DIR`" + ` renders them again. Empty fields are omitted. [docs/schemas](../schemas) has a JSON Schema for each
+` + "`zoobreak report DIR`" + ` renders them again. Optional fields are omitted if they are empty. [docs/schemas](../schemas) has a JSON Schema for each
 file; for a .jsonl file, the schema describes one line.
 
 <!-- go test ./scenarios/campaign -run Formats -rewrite updates the fields and types. Edit their descriptions here. -->
