@@ -246,6 +246,9 @@ func (n Znode) read(a aspect) *version {
 	return n.v
 }
 
+// Peek returns the content of a node of a tree, and does not count as a read.
+func Peek(n Znode) (exists bool, data string, owner int) { return n.v.exists, n.v.data, n.v.owner }
+
 // Path returns the whole path.
 func (n Znode) Path() string {
 	if n.v == nil {

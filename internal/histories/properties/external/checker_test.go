@@ -5,6 +5,7 @@ package external
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -74,6 +75,12 @@ func TestACheckerReadsTheWholeTree(t *testing.T) {
 $`, answers(t, c))
 }
 
+func TestOnlyThePeekedNodesThatWereReadCount(t *testing.T) {
+	c := invariant(t, `say children /a; read -r list <&3; [ "$list" != '= /a/b /a/c' ] || { ask peek 0 2; ask read 1; }; say ok`)
+	check(c, writes("/a", "", "/a/b", "1", "/a/c", "2", "/a/b", "3", "/a/c", strings.Repeat("x", maxPeeked)))
+	require.Equal(t, "= true 1 0 % 0 true 2 0 % 0\n=\n= true 3 0 % 0\n=\n", answers(t, c))
+}
+
 func TestAFailureAndAnExceptionKeepTheirFrames(t *testing.T) {
 	for verb, signature := range map[string]string{"fail": "always: a name", "error": "property-panic: a name"} {
 		result := check(invariant(t, `ask node now /a; say `+verb+` too%20many a.B.c B.java 7`), writes("/a", "1"))
@@ -92,6 +99,8 @@ func TestABrokenCheckerIsAnErrorAndNoFinding(t *testing.T) {
 		`read -r never <&3`:              "is busy for more than 1s while it checks",
 		`say maybe`:                      `sends "maybe", which is no request`,
 		`ask node before /a`:             "which is no request",
+		`ask peek 0 1`:                   "which is no request",
+		`ask read 0`:                     "which is no request",
 		`say fail it does not hold`:      "sends a bad result",
 		`say fail 100%`:                  "sends a bad line",
 	} {

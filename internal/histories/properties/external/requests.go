@@ -12,6 +12,7 @@ import (
 type treeReader struct {
 	tree   *properties.Tree
 	before map[string]properties.Znode // by path: what Changes has yielded
+	listed []properties.Znode          // all that the call has got in lists; peek and read name them by their places here
 }
 
 // answer returns the line that answers a request. The error says that the request breaks the protocol.
@@ -39,11 +40,15 @@ func (r *treeReader) read(verb string, arguments []string) (words []string, know
 	case len(arguments) == 0:
 		return nil, false
 	case verb == "children":
-		return paths(r.tree.Children(arguments[0])), true
+		return r.list(r.tree.Children(arguments[0])), true
 	case verb == "glob":
-		return paths(r.tree.Glob(arguments[0])), true
+		return r.list(r.tree.Glob(arguments[0])), true
 	case verb == "changes":
 		return r.changes(arguments[0]), true
+	case verb == "peek" && len(arguments) > 1:
+		return r.peek(arguments[0], arguments[1])
+	case verb == "read":
+		return nil, r.noteReads(arguments)
 	case len(arguments) == 1 || verb != "node" && verb != "stat":
 		return nil, false
 	}
@@ -58,9 +63,9 @@ func (r *treeReader) changes(pattern string) (changed []string) {
 	if r.before == nil {
 		r.before = map[string]properties.Znode{}
 	}
-	for before := range r.tree.Changes(pattern) {
+	for before, after := range r.tree.Changes(pattern) {
 		r.before[before.Path()] = before
-		changed = append(changed, before.Path())
+		changed, r.listed = append(changed, before.Path()), append(r.listed, after)
 	}
 	return changed
 }
@@ -78,7 +83,43 @@ func (r *treeReader) process(number int) []string {
 	return []string{strconv.Itoa(number), role, strconv.Itoa(instance)}
 }
 
-func paths(nodes []properties.Znode) (all []string) {
+// maxPeeked bounds the bytes that are sent although the property may never read them.
+const maxPeeked = 1 << 20
+
+// peek returns the contents of listed nodes, or of the first of them. A request for each would be most of the cost of a long run.
+func (r *treeReader) peek(from, count string) (words []string, known bool) {
+	first, errFirst := strconv.Atoi(from)
+	n, errCount := strconv.Atoi(count)
+	if errFirst != nil || errCount != nil || first < 0 || n < 0 || n > len(r.listed)-first {
+		return nil, false
+	}
+	const wordsOfNode, bytesOfNode = 5, 16
+	words, room := make([]string, 0, n*wordsOfNode), maxPeeked
+	for _, node := range r.listed[first:][:n] {
+		exists, data, owner := properties.Peek(node)
+		room -= bytesOfNode + len(data)
+		if room < 0 {
+			break
+		}
+		words = append(append(words, strconv.FormatBool(exists), data), r.process(owner)...)
+	}
+	return words, true
+}
+
+// noteReads takes the nodes that the property has read of those, so that its calls and its report are as without peek.
+func (r *treeReader) noteReads(numbers []string) (known bool) {
+	for _, number := range numbers {
+		i, err := strconv.Atoi(number)
+		if err != nil || i < 0 || i >= len(r.listed) {
+			return false
+		}
+		r.tree.Get(r.listed[i].Path())
+	}
+	return true
+}
+
+func (r *treeReader) list(nodes []properties.Znode) (all []string) {
+	r.listed, all = append(r.listed, nodes...), make([]string, 0, len(nodes))
 	for _, n := range nodes {
 		all = append(all, n.Path())
 	}

@@ -1,4 +1,6 @@
 """Each property is judged, or named in a warning."""
+import sys
+
 import pytest
 
 MARKED = "@pytest.mark.zoobreak\ndef test_it(): pass\n"
@@ -99,3 +101,19 @@ def test_a_condition_is_not_broken_by_the_end_of_its_clients(project):
     out = project.hunt().stdout
     assert "FAILED test_a.py::test_resigns" in out and "1 failed, 2 passed" in out
     assert out.count('Checked: "there_is_a_master"') == 2
+
+
+def test_a_long_list_is_read_in_one_request(project):
+    project.write("checker.py", """
+    @always
+    def follows(tree):
+        tree.children("/")
+        tree.get("/" + "".join(node.text for node in tree.children("/t")[:7]))
+
+    zoobreak.properties.serve()
+    """)
+    single, peeked = "= true s 0 % 0", "=" + "".join(f" true {i} 0 % 0" for i in range(6))
+    paths = "=" + "".join(f" /t/{i}" for i in range(9))
+    project.write("heard", "\n".join(["check follows", "= /t", paths, *[single] * 4, peeked, "=", single, single, ""]))
+    project.run([sys.executable, "checker.py"], ZOOBREAK_CHECKER_IN="heard", ZOOBREAK_CHECKER_OUT="said")
+    assert (project.path / "said").read_text().splitlines()[-5:] == ["peek 1 9", "read 5 6", "node now /t/6", "node now /ssss45s", "ok"]

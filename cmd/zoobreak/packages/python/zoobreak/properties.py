@@ -82,8 +82,8 @@ class Znode:
     """A node, which need not exist. It is valid until the property returns."""
 
     # The content is requested when it is first read, which is how zoobreak knows what a property depends on.
-    def __init__(self, pipe: _Pipe, path: str, when: str = "now") -> None:
-        self._pipe, self._when = pipe, when
+    def __init__(self, pipe: _Pipe, path: str, when: str = "now", listing: _Listing | None = None, index: int = 0) -> None:
+        self._pipe, self._when, self._listing, self._index = pipe, when, listing, index
         self.path = path
         self.name = path.rpartition("/")[2]
 
@@ -92,7 +92,8 @@ class Znode:
 
     @cached_property
     def _content(self) -> list[bytes]:
-        return self._pipe.ask("node", self._when, self.path)
+        peeked = self._listing.content(self._index) if self._listing else []
+        return peeked or self._pipe.ask("node", self._when, self.path)
 
     def __bool__(self) -> bool:
         """A missing node is false, so that "assert tree.get(path)" tests something."""
@@ -125,7 +126,7 @@ class Tree:
     """The committed state of ZooKeeper. A property must depend on it alone, because it runs again only when what it read has changed."""
 
     def __init__(self, pipe: _Pipe) -> None:
-        self._pipe = pipe
+        self._pipe, self._listed = pipe, 0
 
     def __repr__(self) -> str:
         return "tree"
@@ -154,7 +155,32 @@ class Tree:
         return _process(self._pipe.ask("author"))
 
     def _list(self, verb: str, argument: str) -> list[Znode]:
-        return [Znode(self._pipe, path.decode(errors="replace")) for path in self._pipe.ask(verb, argument)]
+        paths = self._pipe.ask(verb, argument)
+        listing = _Listing(self._pipe, self._listed, len(paths))
+        self._listed += len(paths)
+        return [Znode(self._pipe, path.decode(errors="replace"), "now", listing, i) for i, path in enumerate(paths)]
+
+
+class _Listing:
+    """The nodes that one request has listed. A property that reads a few usually reads all, so it then gets all in one request."""
+
+    SINGLE_READS, WORDS_OF_NODE = 4, 5
+
+    def __init__(self, pipe: _Pipe, first: int, size: int) -> None:
+        self.pipe, self.first, self.size, self.reads, self.call = pipe, first, size, 0, pipe.calls
+        self.contents: list[bytes] = []
+
+    def content(self, index: int) -> list[bytes]:
+        """Returns nothing for a node that needs a request of its own."""
+        if self.call != self.pipe.calls:  # the property has kept the node, whose number now means another
+            return []
+        if self.reads == self.SINGLE_READS and self.size > 2 * self.SINGLE_READS:
+            self.contents = self.pipe.ask("peek", str(self.first), str(self.size))
+        self.reads += 1
+        content = self.contents[index * self.WORDS_OF_NODE:(index + 1) * self.WORDS_OF_NODE]
+        if content:
+            self.pipe.unreported.append(str(self.first + index))
+        return content
 
 
 def _process(words: list[bytes]) -> Process | None:
@@ -166,8 +192,13 @@ class _Pipe:
         if "ZOOBREAK_CHECKER_IN" not in os.environ:
             raise SystemExit("this is a checker of properties; name it in a scenario file, as \"checker\", and zoobreak starts it")
         self._in, self._out = open(os.environ["ZOOBREAK_CHECKER_IN"], "rb"), open(os.environ["ZOOBREAK_CHECKER_OUT"], "wb")
+        self.calls = 0
+        self.unreported: list[str] = []  # the numbers of the nodes that were read without a request
 
     def send(self, *words: str | int) -> None:
+        if self.unreported:
+            numbers, self.unreported = self.unreported, []
+            self.ask("read", *numbers)
         self._out.write(join(*words).encode() + b"\n")
         self._out.flush()
 
@@ -208,6 +239,7 @@ def _serve(properties: Iterable[tuple[str, Callable[..., object]]], failures: tu
     while True:
         words = pipe.receive()
         if words[:1] == [b"check"]:
+            pipe.calls += 1
             pipe.send(*_call(checks[words[1].decode()], Tree(pipe), failures))
 
 

@@ -16,16 +16,29 @@ import java.util.StringJoiner;
 final class Pipe {
     private final BufferedReader in;
     private final OutputStream out;
+    private final StringBuilder unreported = new StringBuilder();
 
     Pipe(InputStream in, OutputStream out) {
         this.in = new BufferedReader(new InputStreamReader(in, ISO_8859_1));
         this.out = out;
     }
 
-    void send(List<String> words) throws IOException {
+    /** Takes the number of a node that was read without a request. zoobreak learns of it before the next line. */
+    synchronized void noteRead(int number) { unreported.append(' ').append(number); }
+
+    synchronized void send(List<String> words) throws IOException {
+        if (unreported.length() > 0) {
+            write("read" + unreported + "\n");
+            unreported.setLength(0);
+            receive();
+        }
         StringJoiner line = new StringJoiner(" ", "", "\n");
         words.forEach(word -> line.add(Words.encode(word)));
-        out.write(line.toString().getBytes(ISO_8859_1));
+        write(line.toString());
+    }
+
+    private void write(String line) throws IOException {
+        out.write(line.getBytes(ISO_8859_1));
         out.flush();
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Tree {
     private final Pipe pipe;
     private final Map<Integer, List<String>> processes = new ConcurrentHashMap<>();
+    private int listed;
     private volatile boolean expired;
 
     Tree(Pipe pipe) {
@@ -27,18 +28,18 @@ public final class Tree {
 
     /** Returns the children of a node, sorted by name. A missing node has none. */
     public List<Znode> children(String path) {
-        return nodes(request("children", path));
+        return nodes("children", path);
     }
 
     /** Returns the nodes that match a pattern. A star matches any part of one name, ? one character, and [a-z] one of a class. */
     public List<Znode> glob(String pattern) {
-        return nodes(request("glob", pattern));
+        return nodes("glob", pattern);
     }
 
     /** Returns the nodes that match a pattern, and that the last transaction created, set or deleted. */
     public List<Change> changes(String pattern) {
         List<Change> changes = new ArrayList<>();
-        for (Znode after : nodes(request("changes", pattern))) {
+        for (Znode after : nodes("changes", pattern)) {
             changes.add(new Change(new Znode(this, after.path(), Znode.BEFORE), after));
         }
         return changes;
@@ -66,10 +67,13 @@ public final class Tree {
         return index;
     }
 
-    private List<Znode> nodes(List<String> paths) {
+    private synchronized List<Znode> nodes(String verb, String argument) {
+        List<String> paths = request(verb, argument);
+        Listing listing = new Listing(this, listed, paths.size());
+        listed += paths.size();
         List<Znode> nodes = new ArrayList<>(paths.size());
         for (String path : paths) {
-            nodes.add(new Znode(this, Words.text(path), Znode.NOW));
+            nodes.add(new Znode(this, Words.text(path), Znode.NOW, listing, nodes.size()));
         }
         return nodes;
     }
@@ -78,6 +82,10 @@ public final class Tree {
     List<String> request(String... words) {
         requireValid();
         return pipe.request(words);
+    }
+
+    void noteRead(int number) {
+        pipe.noteRead(number);
     }
 
     void requireValid() {

@@ -10,13 +10,21 @@ public final class Znode {
     private final Tree tree;
     private final String path;
     private final String when;
+    private final Listing listing; // null unless it is from a list
+    private final int index;
     /** Requested at its first use, so that a property that reads only names does not run again when data changes. */
     private volatile List<String> content;
 
     Znode(Tree tree, String path, String when) {
+        this(tree, path, when, null, 0);
+    }
+
+    Znode(Tree tree, String path, String when, Listing listing, int index) {
         this.tree = tree;
         this.path = path;
         this.when = when;
+        this.listing = listing;
+        this.index = index;
     }
 
     /** Returns the whole path. */
@@ -57,7 +65,7 @@ public final class Znode {
     private List<String> content() {
         tree.requireValid();
         if (content == null) {
-            content = tree.request("node", when, path);
+            content = listing == null ? tree.request("node", when, path) : listing.content(index, path);
         }
         return content;
     }

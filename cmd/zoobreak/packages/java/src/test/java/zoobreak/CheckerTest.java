@@ -20,6 +20,14 @@ class CheckerTest {
     }
 
     @Test
+    void aLongListIsReadInOneRequest() throws IOException {
+        String single = "= true s 0 % 0";
+        List<String> said = converse("example.Lists", "check follows", "= /t", "= /t/0 /t/1 /t/2 /t/3 /t/4 /t/5 /t/6 /t/7 /t/8",
+            single, single, single, single, "= " + "012345".replaceAll(".", "true $0 0 % 0 "), "=", single, single);
+        assertLinesMatch(Arrays.asList(">> 9 >>", "peek 1 9", "read 5 6", "node now /t/6", "node now /ssss45s", "ok"), said);
+    }
+
+    @Test
     void aPropertyAmongConstantsIsStateless() throws IOException {
         assertLinesMatch(Arrays.asList("zoobreak-checker 1", "always holds stateless", "ready"), converse("example.Constants"));
     }
