@@ -65,6 +65,7 @@ check_spring() {
   prepare >log 2>&1 || { cat log; return 1; }
   offline "ZOOBREAK_SHRINK=0 $command" >log 2>&1 || true
   expect log '"noNumberTwice" does not hold' 'Invoices\.java:[0-9]+' || return
+  if grep -rq 'Mockito is currently self-attaching' zoobreak-out; then echo 'Mockito has started without a mock'; return 1; fi
   sed -i "s/.*setData().*/$(sed -n 's/^+//p' README.md)/" src/main/java/billing/Invoices.java
   offline "$command" >log 2>&1 || true
   expect log 'issuesInvoices: pass'

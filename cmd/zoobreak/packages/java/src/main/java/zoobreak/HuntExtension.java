@@ -84,6 +84,7 @@ final class HuntExtension implements TestTemplateInvocationContextProvider, Invo
             constructorArguments = CaseArguments.ofCall(call.getExecutable(), call.getArguments());
         }
         if (simulated != null) {
+            Spring.spareMockito(context, call.getTargetClass());
             return simulated.construct(invocation, call, constructorArguments);
         }
         try {

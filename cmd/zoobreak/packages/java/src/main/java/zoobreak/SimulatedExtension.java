@@ -60,6 +60,7 @@ final class SimulatedExtension
             constructorArguments.set(CaseArguments.ofCall(call.getExecutable(), MutedExtensions.arguments(call, context)));
         }
         if (simulated != null) {
+            Spring.spareMockito(context, call.getTargetClass());
             return isCompanion(context) ? invocation.proceed() : simulated.construct(invocation, call, constructorArguments.get());
         }
         Class<T> type = call.getExecutable().getDeclaringClass();

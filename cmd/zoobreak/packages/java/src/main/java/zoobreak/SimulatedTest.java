@@ -45,6 +45,7 @@ final class SimulatedTest {
         onSigterm(client::end);
         test.watchForExit(client);
         keepCrashesOfThreadsVisible();
+        Concatenations.prepare();
 
         if (test.handover.isPlainTest()) {
             test.callDirectly(arguments[1], client);

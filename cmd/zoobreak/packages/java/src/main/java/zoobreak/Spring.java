@@ -41,6 +41,22 @@ final class Spring {
         }
     }
 
+    /** Is called in a simulated JVM, before the test's instance is made. See {@link MockResets}. */
+    @SuppressWarnings("unchecked")
+    static void spareMockito(ExtensionContext context, Class<?> testClass) {
+        try {
+            Class<?> extension = Class.forName(PACKAGE + "junit.jupiter.SpringExtension", false, testClass.getClassLoader());
+            Class<?> face = Class.forName(PACKAGE + "TestExecutionListener", false, testClass.getClassLoader());
+            Object manager = context.getRoot().getStore(Namespace.create(extension)).get(testClass);
+            if (manager != null) {
+                List<Object> listeners = (List<Object>) manager.getClass().getMethod("getTestExecutionListeners").invoke(manager);
+                listeners.replaceAll(listener -> MockResets.onlyWithMocks(listener, face));
+            }
+        } catch (ReflectiveOperationException | UnsupportedOperationException | LinkageError withoutKnownSpring) {
+            // The test is at worst slower.
+        }
+    }
+
     private static Runnable replaceManagers(Store store, List<ExtensionContext> classes) throws ReflectiveOperationException {
         Class<?> outermost = classes.get(classes.size() - 1).getRequiredTestClass();
         boolean hasOtherTests = !AnnotationSupport.isAnnotated(outermost, Simulated.class) && !Hunts.areAllTests(outermost);
