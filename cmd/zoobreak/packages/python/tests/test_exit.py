@@ -25,3 +25,22 @@ def test_all_that_ends_a_program_still_runs(project):
     assert code == 0
     for step in "teardown", "thread", "handler", "finalizer of service", "finalizer of test_a":
         assert "zoobreak: " + step in lines
+
+
+def test_the_modules_of_pytest_are_not_taken_apart(project):
+    project.write("early.py", "import atexit\natexit.register(lambda: print('\\nzoobreak: can import', 'pytest' in sys.modules))")
+    _, lines = project.client(FINALIZED + """
+    def test_it():
+        pytest.kept = resource
+        del globals()["resource"]
+    """, "-p", "early")
+    assert "can import True" in lines and "finalizer" not in lines
+
+
+def test_pytest_does_not_compile_the_plugin_again(project):
+    (project.path / "early.py").write_text("import pytest\npytest.register_assert_rewrite('zoobreak')")
+    code, _ = project.client("""
+    def test_it():
+        assert "@py_builtins" in vars(zoobreak) and "@py_builtins" not in vars(zoobreak._inner)
+    """, "-p", "early")
+    assert code == 0

@@ -2,6 +2,7 @@
 
 Each function prints one line, as docs/programs.md and docs/data-workloads.md specify it. None needs zoobreak or pytest.
 """
+from . import _imports  # noqa: F401 (it must come first)
 from ._client import Client
 from ._declarations import (
     acquire_failed, acquired, acquired_shared, acquiring, always, applied, arrived, at_most_once, attempt, call, children, deleted,
