@@ -40,16 +40,14 @@ func Attach(m *remote.Memory, maps string) *VM {
 }
 
 func (v *VM) readTables(global func(name string) uint64) {
-	for row := global("Structs"); ; row += global("StructEntryArrayStride") {
-		cell := func(column string) uint64 { return row + global("StructEntry"+column+"Offset") }
-		if v.U64(cell("TypeName")) == 0 {
-			break
+	column := func(name string) uint64 { return global("StructEntry" + name + "Offset") }
+	owner, field, isStatic, offset, address := column("TypeName"), column("FieldName"), column("IsStatic"), column("Offset"), column("Address")
+	for row, stride := global("Structs"), global("StructEntryArrayStride"); v.U64(row+owner) != 0; row += stride {
+		value := offset
+		if v.U32(row+isStatic) != 0 {
+			value = address
 		}
-		value := cell("Offset")
-		if v.U32(cell("IsStatic")) != 0 {
-			value = cell("Address")
-		}
-		v.fields[v.CString(v.U64(cell("TypeName")))+"."+v.CString(v.U64(cell("FieldName")))] = v.U64(value)
+		v.fields[v.CString(v.U64(row+owner))+"."+v.CString(v.U64(row+field))] = v.U64(row + value)
 	}
 	name, size := global("TypeEntryTypeNameOffset"), global("TypeEntrySizeOffset")
 	for row := global("Types"); v.U64(row+name) != 0; row += global("TypeEntryArrayStride") {

@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"bytes"
 	"encoding/binary"
 	"fmt"
 )
@@ -114,8 +115,10 @@ func (m *Memory) U64(address uint64) uint64 { return binary.LittleEndian.Uint64(
 // CString reads a string that ends with a zero. That of a null pointer is empty.
 func (m *Memory) CString(address uint64) string {
 	var size uint64
-	for address != 0 && m.U8(address+size) != 0 {
-		size++
+	for ended := address == 0; !ended; {
+		var part []byte
+		part, _, ended = bytes.Cut(m.Bytes(address+size, pageSize-(address+size)%pageSize), []byte{0})
+		size += uint64(len(part))
 	}
 	return string(m.Bytes(address, size))
 }

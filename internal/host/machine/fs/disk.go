@@ -174,12 +174,31 @@ func (d *Disk) eachFile(visit func(path string, file *node)) { d.top.eachFile(""
 
 func (n *node) eachFile(at string, visit func(path string, file *node)) {
 	at = cmp.Or(n.label, at)
-	for _, name := range n.names() {
-		switch child := n.entries[name]; {
-		case child.kind == regular && !child.real:
+	var names []string // few, although a runtime has looked up thousands
+	for name, child := range n.entries { //tidy:order-free sorted below
+		if child.hasOwnContent() {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	for _, name := range names {
+		if child := n.entries[name]; child.kind == regular {
 			visit(path.Join(at, name), child)
-		case child.kind == directory:
+		} else {
 			child.eachFile(path.Join(at, name), visit)
 		}
 	}
+}
+
+// hasOwnContent reports whether eachFile visits the node, or any below it.
+func (n *node) hasOwnContent() bool {
+	if n.kind != directory {
+		return n.kind == regular && !n.real
+	}
+	for _, child := range n.entries { //tidy:order-free looks for any
+		if child.hasOwnContent() {
+			return true
+		}
+	}
+	return false
 }

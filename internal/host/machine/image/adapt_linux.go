@@ -96,10 +96,13 @@ func withoutLines(text string, prefixes ...string) string {
 }
 
 // readFile returns "" for a file that cannot be read. The program gets the error when it opens the file.
-func readFile(file string) string {
+func readFile(file string) string { return string(readBytes(file)) }
+
+// readBytes is readFile without a copy. The caller must not change the result.
+func readBytes(file string) []byte {
 	content := installed.content(file)
 	if content == nil {
 		content, _ = os.ReadFile(file)
 	}
-	return string(content)
+	return content
 }

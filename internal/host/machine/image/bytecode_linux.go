@@ -32,21 +32,21 @@ func sourceOf(bytecode string) string {
 // adaptBytecode returns the file that Python would have written on the simulated host. PEP 552 describes the header.
 func (m *Image) adaptBytecode(name, file string) (content string, exists bool) {
 	const flagsAt, timeAt, sizeAt, headerSize = 4, 8, 12, 16
-	content = readFile(file)
-	if len(content) < headerSize || isInstallersFile(sourceOf(name)) { // that source is adapted too
+	real, source := readBytes(file), sourceOf(name)
+	if len(real) < headerSize || isInstallersFile(source) { // that source is adapted too
 		return "", false
 	}
-	header := content[:headerSize]
+	header := string(real[:headerSize])
 	if hasTime := header[flagsAt:timeAt] == word(0); hasTime {
-		source, err := os.Stat(sourceOf(file))
-		if err != nil || header[timeAt:sizeAt] != word(source.ModTime().Unix()) {
+		realSource := sourceOf(file)
+		st, err := os.Stat(realSource) // never from the cache, so that an edit is seen
+		if err != nil || header[timeAt:sizeAt] != word(st.ModTime().Unix()) {
 			return "", false
 		}
-		info := fs.Info{Mode: fs.TypeRegular | uint32(source.Mode().Perm()), Modified: source.ModTime()}
-		_, shown := m.attributesOf(sourceOf(name), sourceOf(file), info)
+		_, shown := m.attributesOf(source, realSource, fs.Info{Mode: fs.TypeRegular | uint32(st.Mode().Perm()), Modified: st.ModTime()})
 		header = header[:timeAt] + word(shown.Unix()) + header[sizeAt:]
 	}
-	return header + withFileName(content[headerSize:], sourceOf(name)), true
+	return installed.adapted(file, header+source, func() string { return header + withFileName(string(real[headerSize:]), source) }), true
 }
 
 func word(n int64) string { return string(binary.LittleEndian.AppendUint32(nil, uint32(n))) }

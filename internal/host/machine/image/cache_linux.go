@@ -40,6 +40,8 @@ type cachedDir struct {
 type cachedFile struct {
 	stat    syscall.Stat_t
 	content []byte // nil until it is opened
+	// adapted is what hosts read in its place, and adaptedBy all else that this depends on.
+	adapted, adaptedBy string
 }
 
 // version changes whenever a file does, or the names in a directory.
@@ -150,4 +152,19 @@ func (c *cache) content(file string) []byte {
 		}
 	}
 	return f.content
+}
+
+// adapted returns the result of adapt, which must depend only on the file's content and on by.
+func (c *cache) adapted(file, by string, adapt func() string) string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	_, f, _ := c.find(file)
+	if f != nil && f.adaptedBy == by {
+		return f.adapted
+	}
+	result := adapt()
+	if f != nil && f.content != nil && c.reserve(len(result)-len(f.adapted)) {
+		f.adapted, f.adaptedBy = result, by
+	}
+	return result
 }

@@ -14,7 +14,7 @@ func newDir(t *testing.T, name string, age int64, room int) string {
 	installed = cache{minAge: age, room: room}
 	t.Cleanup(func() { installed = cache{minAge: minAge, room: maxCached} })
 	dir := filepath.Join(t.TempDir(), name)
-	require.NoError(t, os.Mkdir(dir, 0o755))
+	require.NoError(t, os.MkdirAll(dir, 0o755))
 	require.NoError(t, os.WriteFile(dir+"/a", []byte("old"), 0o644))
 	return dir
 }
@@ -45,6 +45,7 @@ func TestOnlyOldInstalledFilesAreCached(t *testing.T) {
 		want      string
 	}{
 		{"installed", "site-packages", 0, maxCached, "old"},
+		{"of Python", "lib/python3.11", 0, maxCached, "old"},
 		{"the user's own", "src", 0, maxCached, "newer"},
 		{"changed a moment ago", "site-packages", minAge, maxCached, "newer"},
 		{"no room", "site-packages", 0, entryCost, "newer"},
@@ -68,4 +69,16 @@ func TestTheNextRunSeesAnUpgradedPackage(t *testing.T) {
 	}
 	require.NoError(t, os.WriteFile(dir+"/b", []byte("added"), 0o644))
 	require.Equal(t, map[string]string{"a": "newer", "b": "added"}, filesOf(t, dir))
+}
+
+func TestAnInstalledFileIsAdaptedOnceForEachPurpose(t *testing.T) {
+	dir, calls := newDir(t, "site-packages", 0, maxCached), 0
+	filesOf(t, dir)
+	for _, by := range []string{"one", "one", "other"} {
+		require.Equal(t, by, installed.adapted(dir+"/a", by, func() string {
+			calls++
+			return by
+		}))
+	}
+	require.Equal(t, 2, calls)
 }

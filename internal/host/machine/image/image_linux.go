@@ -170,7 +170,7 @@ func (m *Image) lookupReal(name string) (fs.Info, bool) {
 		info.Size, info.OfRoot = int(st.Size), m.belongsToRoot(name, st.Uid)
 	case fs.TypeDirectory:
 		info.Mode, info.Modified = info.Mode|0o700, directoryTime
-		installed.enter(file, &st, isUnpacked || m.isInstalled(file) && !isBelow(file, "/etc"))
+		installed.enter(file, &st, isUnpacked || m.isInstalled(file) && !isBelow(file, "/etc") || m.isOfPython(file))
 	case fs.TypeSymlink:
 		target, err := os.Readlink(file)
 		if m.container != nil {
@@ -240,6 +240,11 @@ func (m *Image) isInstalled(dir string) bool {
 	below := func(top string) bool { return isBelow(dir, top) }
 	return strings.Contains(dir, "/site-packages") || strings.Contains(dir, "/node_modules") ||
 		!below(m.WorkDir) && slices.ContainsFunc([]string{"/usr/bin", "/usr/lib", "/usr/local/lib", "/usr/share", "/etc"}, below)
+}
+
+// isOfPython reports whether a directory is in the standard library of a Python from pyenv, conda or uv.
+func (m *Image) isOfPython(dir string) bool {
+	return strings.Contains(dir, "/lib/python3.") && !isBelow(dir, m.WorkDir)
 }
 
 func isBelow(dir, top string) bool { return strings.HasPrefix(dir+"/", top+"/") }
