@@ -79,3 +79,21 @@ signal.pause()`
 		assert.Equal(t, startUps, startUpsIn(r.out), r.out)
 	}
 }
+
+func TestLateRunsSkipTheLoadOfTheCalmRun(t *testing.T) {
+	if !withKazoo(t) {
+		return
+	}
+	const program = `import os, signal, time, kazoo.client
+zk = kazoo.client.KazooClient(os.environ["ZOOKEEPER"])
+zk.start_async()
+time.sleep(5)
+zk.create_async("/done")
+print("zoobreak: eventually sent true", flush=True)
+signal.pause()`
+	_, zoobreak := programsIn(t, map[string]string{"a.py": program})
+	r := zoobreak("hunt", "-v", "--seeds", "1..6", "--clients", "1", "--workers", "1", "--", "/usr/bin/python3", "a.py")
+	require.Zero(t, r.code, r.out+r.err)
+	assert.NotContains(t, r.err, "snapshots are off")
+	assert.Contains(t, r.out, "5 of them also skipped", "all late runs of seeds 1 and 6 but the first")
+}

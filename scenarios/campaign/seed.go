@@ -17,6 +17,7 @@ type seeds struct {
 	config *Config
 
 	drawing sync.Mutex // the functions with which a test draws need not be safe for that
+	late    lateCheckpoints
 
 	mu    sync.Mutex
 	roots map[rootRun]func() (observation, error) // each makes its run once
@@ -128,6 +129,7 @@ func (x *plannedSeed) judge(t planner.Try, isFirst bool) (run judgedRun, err err
 			return run, err
 		}
 		q.Plan, q.Bugs = run.Plan.Compact(), nil
+		q.Shared = x.late.sharedBy(t.Pattern, run.Plan)
 	}
 	if !isFirst {
 		q.Output, q.Trace, q.CrashPoints, q.States, q.Code = false, false, false, false, false

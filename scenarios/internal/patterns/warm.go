@@ -10,7 +10,7 @@ import (
 // AfterWarmUp returns the faults of a pattern's own run as they are if it branches when the clients are warm: those that wait
 // for a trigger begin to wait only then. It returns false if the run needs the start.
 func (o *Observation) AfterWarmUp(pattern string, faults []fault.Clause) ([]fault.Clause, bool) {
-	if p := byName[pattern]; p == calm || p.Alone.After == calm { // these must be one run until their first fault
+	if BeginsCalmly(pattern) { // these must be one run until their first fault
 		return faults, true
 	}
 	faults, ofStart := slices.Clone(faults), o.selectorsOfStart()

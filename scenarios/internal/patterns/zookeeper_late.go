@@ -55,6 +55,12 @@ func latePattern(name, summary string, draw func(d *Draft, round []lastWrite)) *
 	}
 }
 
+// BeginsCalmly reports whether the own run of a pattern is the calm run or a late one.
+func BeginsCalmly(pattern string) bool {
+	p := byName[pattern]
+	return p == calm || p != nil && p.Alone != nil && p.Alone.After == calm
+}
+
 var needsLateRuns = []Need{needsZooKeeper, needsDefaults, needsFaults, needsClients}
 
 // awaitsResults reports whether a test would notice work that is left undone.
