@@ -32,6 +32,12 @@ final class Layout {
                 zk.create().forPath(path, encode(0));
             } catch (KeeperException.NodeExistsException createdByAnother) {
                 // Every node creates the same znodes.
+                if (path.equals(PLACES) && Mistake.LAYOUT_ASSUMED.isMade()) {
+                    return;
+                }
+                if (path.equals(COUNTER) && Mistake.COUNTER_RESET_AT_START.isMade()) {
+                    zk.setData().forPath(path, encode(0));
+                }
             }
         }
     }

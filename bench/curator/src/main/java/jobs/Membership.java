@@ -44,6 +44,10 @@ final class Membership {
                 Op.create(Layout.MEMBERS + "/" + name, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL)));
         } catch (KeeperException.NodeExistsException replyWasLost) {
             // Only this session creates that name.
+        } catch (KeeperException.ConnectionLossException inDoubt) {
+            if (member != null || !Mistake.FIRST_REGISTRATION_ASSUMED.isMade()) {
+                throw inDoubt;
+            }
         }
         member = name;
         listener.accept(name);

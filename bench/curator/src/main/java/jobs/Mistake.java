@@ -25,7 +25,13 @@ enum Mistake {
     /** A round that fails is logged, and not repeated. */
     FAILED_ROUND_DROPPED,
     /** An event that arrives during a round does not start another. */
-    WAKEUP_LOST;
+    WAKEUP_LOST,
+    /** A node that finds the first znode of the layout takes all of it for created. */
+    LAYOUT_ASSUMED,
+    /** A node that starts sets the counter to 0, although others may have begun. */
+    COUNTER_RESET_AT_START,
+    /** A node takes its first registration for done when the connection is lost. */
+    FIRST_REGISTRATION_ASSUMED;
 
     private static final String NAME = System.getProperty("mistake", "");
     private static final Mistake CHOSEN = NAME.isEmpty() ? null : valueOf(NAME);
