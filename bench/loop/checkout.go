@@ -94,6 +94,9 @@ type command struct {
 	exit int
 }
 
+// offline precedes a command that gets only a loopback network.
+var offline = []string{"unshare", "--map-root-user", "--net", "sh", "-c", `ip link set lo up && exec "$@"`, "sh"}
+
 // anyExit accepts every exit code, which the sample then has.
 const anyExit = -1
 

@@ -68,7 +68,6 @@ func correctFile(folder func(*checkout) string, file string, build ...string) be
 		}
 		// Each checkout makes its own class-data archives. The system's Python has kazoo.
 		env := []string{"XDG_CACHE_HOME=" + filepath.Join(dir, "cache"), fmt.Sprint("PATH=/usr/bin:", os.Getenv("PATH"))}
-		offline := []string{"unshare", "--map-root-user", "--net", "sh", "-c", `ip link set lo up; exec "$@"`, "sh"}
 		return command{dir: dir, env: env, exit: anyExit}.run(append(offline, c.binary(zoobreak), "hunt", "--workers", "1", "--seeds", correctSeeds, file)...)
 	}}
 }

@@ -37,10 +37,10 @@ func newCuratorProject(c, before *checkout) (*javaProject, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := os.CopyFS(filepath.Join(p.dir, "src"), os.DirFS(filepath.Join(before.source, "bench", "curator", "src"))); err != nil {
+	sources, err := p.addSources(filepath.Join(before.source, "bench", "curator"))
+	if err != nil {
 		return nil, err
 	}
-	sources, _ := filepath.Glob(filepath.Join(p.dir, "src", "*", "java", "jobs", "*.java")) // the pattern is valid
 	return p, p.compile("classes", sources...)
 }
 

@@ -8,28 +8,54 @@ import (
 	"strings"
 )
 
-// javaProject is the project of the Java tutorial, with one checkout's library and a cache of its own.
+// javaProject is a user's project, with one checkout's library and a cache of its own.
 type javaProject struct {
 	checkout  *checkout
 	dir       string
 	classPath string
 }
 
+// newJavaProject returns that of the tutorial.
 func newJavaProject(c *checkout) (*javaProject, error) {
+	p, err := copyJavaProject(c, "java")
+	if err != nil {
+		return nil, err
+	}
+	return p, p.compile("classes", "Tasks.java", "TasksTest.java")
+}
+
+// copyJavaProject copies a folder of testdata, and compiles only the library.
+func copyJavaProject(c *checkout, folder string) (*javaProject, error) {
 	dir, err := c.prepare(zoobreak)
 	if err != nil {
 		return nil, err
 	}
-	if err := os.CopyFS(dir, os.DirFS(filepath.Join(c.module, "testdata", "java"))); err != nil {
+	if err := os.CopyFS(dir, os.DirFS(filepath.Join(c.module, "testdata", folder))); err != nil {
 		return nil, err
 	}
-	_, err = command{dir: dir}.run("mvn", "-B", "-q", "dependency:build-classpath", "-Dmdep.outputFile=jars")
-	jars, readErr := os.ReadFile(filepath.Join(dir, "jars"))
-	if err := cmp.Or(err, readErr); err != nil {
+	p := &javaProject{checkout: c, dir: dir}
+	jars, err := p.jarsOf(dir)
+	if err != nil {
 		return nil, err
 	}
-	p := &javaProject{c, dir, "classes:zoobreak.jar:" + string(jars)}
-	return p, cmp.Or(p.buildLibrary(), p.compile("classes", "Tasks.java", "TasksTest.java"))
+	p.classPath = "classes:zoobreak.jar:" + jars
+	return p, p.buildLibrary()
+}
+
+// jarsOf returns the class path of a Maven project.
+func (p *javaProject) jarsOf(project string) (string, error) {
+	list := filepath.Join(p.dir, "jars")
+	_, err := command{dir: project}.run("mvn", "-B", "-q", "dependency:build-classpath", "-Dmdep.outputFile="+list)
+	jars, readErr := os.ReadFile(list)
+	return string(jars), cmp.Or(err, readErr)
+}
+
+// addSources copies those of a Maven project that has one package, and returns them.
+func (p *javaProject) addSources(project string) ([]string, error) {
+	if err := os.CopyFS(filepath.Join(p.dir, "src"), os.DirFS(filepath.Join(project, "src"))); err != nil {
+		return nil, err
+	}
+	return filepath.Glob(filepath.Join(p.dir, "src", "*", "java", "*", "*.java"))
 }
 
 func (p *javaProject) buildLibrary() error {
@@ -38,10 +64,15 @@ func (p *javaProject) buildLibrary() error {
 	if !slices.ContainsFunc(sources, func(file string) bool { return filepath.Base(file) == "Zoobreak.java" }) {
 		sources = append(sources, filepath.Join(root, "Zoobreak.java"))
 	}
-	if err := p.compile("library", append([]string{"--release", "8"}, sources...)...); err != nil {
+	frameworks, err := p.jarsOf(root) // it supports more of them than a project has
+	if err != nil {
 		return err
 	}
-	_, err := command{dir: p.dir}.run("jar", "cf", "zoobreak.jar", "-C", "library", ".", "-C", filepath.Join(root, "src", "main", "resources"), ".")
+	library := javaProject{dir: p.dir, classPath: frameworks}
+	if err := library.compile("library", append([]string{"--release", "8"}, sources...)...); err != nil {
+		return err
+	}
+	_, err = command{dir: p.dir}.run("jar", "cf", "zoobreak.jar", "-C", "library", ".", "-C", filepath.Join(root, "src", "main", "resources"), ".")
 	return err
 }
 
@@ -57,20 +88,24 @@ func (p *javaProject) test(exit int, options ...string) (sample, error) {
 
 func (p *javaProject) testClass(class string, exit int, options ...string) (sample, error) {
 	env := []string{"XDG_CACHE_HOME=" + filepath.Join(p.checkout.module, "cache"), "ZOOBREAK_BINARY=" + p.checkout.binary(zoobreak), "ZOOBREAK_WORKERS=1"}
-	offline := []string{"unshare", "-rn", "sh", "-c", `ip link set lo up && exec "$@"`, "sh"}
 	launcher := []string{"-XX:TieredStopAtLevel=1", "-cp", p.classPath, "org.junit.platform.console.ConsoleLauncher", "execute", "-c", class}
 	return command{dir: p.dir, env: env, exit: exit}.run(slices.Concat(offline, []string{"java"}, options, launcher)...)
 }
 
 func (p *javaProject) fix() error {
 	const transaction = "zk.transaction().forOperations(zk.transactionOp().delete().forPath(from), zk.transactionOp().create().forPath(to));"
-	file := filepath.Join(p.dir, "Tasks.java")
+	err := p.replace("Tasks.java", "zk.create().forPath(to);", transaction, "zk.delete().forPath(from);", "")
+	return cmp.Or(err, p.compile("classes", "Tasks.java"))
+}
+
+// replace edits a file by pairs of old and new text.
+func (p *javaProject) replace(name string, pairs ...string) error {
+	file := filepath.Join(p.dir, name)
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return err
 	}
-	fixed := strings.NewReplacer("zk.create().forPath(to);", transaction, "zk.delete().forPath(from);", "").Replace(string(text))
-	return cmp.Or(os.WriteFile(file, []byte(fixed), 0o666), p.compile("classes", "Tasks.java"))
+	return os.WriteFile(file, []byte(strings.NewReplacer(pairs...).Replace(string(text))), 0o666)
 }
 
 // followTutorial returns the cost of its three runs. Each uses what the one before has left.

@@ -47,6 +47,7 @@ func rows(before *checkout) map[string]row {
 		"java":     {cases: tutorialCases()},
 		"module":   {cases: []benchCase{{"the first run of five tests in Java", firstRunOfModule}}},
 		"curator":  {curatorCases(before), "**all mistakes of bench/curator**"},
+		"services": {cases: serviceCases(before)},
 		"passing":  {passing, "**all correct recipes**"},
 		"correct":  {correctCases(before), "**all correct tests**"},
 		"build":    {cases: []benchCase{coldBuild("the command", zoobreak), coldBuild("a user's test", lockTest)}},

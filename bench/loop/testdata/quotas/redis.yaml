@@ -1,0 +1,4 @@
+roles:
+  - name: redis
+    server: true
+    command: redis-server --protected-mode no
