@@ -16,7 +16,7 @@ func (p *printer) starts(s worker.Starts) {
 	p.clearProgress()
 	printable.Fprintf(p.out, "\nsnapshots: %s skipped the start-up\n", count(s.Restored, "run"))
 	if s.Later > 0 {
-		printable.Fprintf(p.out, "  %d of them also skipped the clients' warm-up, or what they shared with the plan that was shrunk\n", s.Later)
+		printable.Fprintf(p.out, "  %d of them also skipped the clients' warm-up, or what they shared with an earlier run\n", s.Later)
 	}
 	for _, why := range slices.Sorted(maps.Keys(s.Afresh)) {
 		printable.Fprintf(p.out, "  %s started afresh: %s\n", count(s.Afresh[why], "run"), why)
