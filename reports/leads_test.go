@@ -170,3 +170,15 @@ func TestTheDefectOfALibraryFollowsTheHeading(t *testing.T) {
 	f.Finding.Defect = "kazoo/double-create"
 	assert.Regexp(t, `^.*\n.*a known defect of kazoo`, screen(t, f))
 }
+
+func TestABrokenInvariantShowsTheClaimThatItsWriterHasLost(t *testing.T) {
+	s := connectedProgram()
+	s.send(s.stack("claim", 11), recorded.Part{Name: "create", Path: "/owner", Ephemeral: true})(history.OK)
+	s.expire("/owner")
+	var last uint64
+	for _, path := range []string{"/a", "/b", "/c", "/d", "/e", "/state"} {
+		last = s.do(s.stack("update", 81), "setData", path)
+	}
+	text, _ := s.brief(t, []uint64{last}, recorded.NodeRead{Path: "/owner"}, recorded.NodeRead{Path: "/state"})
+	assert.Contains(t, text, "sends create /owner")
+}

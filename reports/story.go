@@ -198,6 +198,7 @@ func (n *narrator) offers(f Finding) []event {
 	if n.followsTraffic() {
 		events = n.withTraffic(events)
 	}
+	events = n.withUnprintedCrash(events, f)
 	return n.markLoss(n.withDataFaultsFirst(merged(events)), f)
 }
 

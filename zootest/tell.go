@@ -27,7 +27,7 @@ func howToGoOn(f outcome.Finding) string {
 	if f.Rule == failedRule && f.Warning == "" { // all assertions have one signature
 		return "To look past this one, make its assertion conditional: zootest.Accept would hide all others too."
 	}
-	return cmp.Or(advice.HowToGoOn(f), printable.Sprintf("This one is a %s. If you cannot fix it, zootest.Accept takes its signature, %q.", f.Class, f.Signature))
+	return cmp.Or(advice.HowToGoOn(f), printable.Sprintf("If you cannot fix the %s, zootest.Accept takes its signature, %q.", f.Class, f.Signature))
 }
 
 // repro returns the finding's plan, with what it takes to build this test again.

@@ -147,7 +147,7 @@ func (s *Subject) without() (all []reports.Part) {
 		all = append(all, reports.Part{What: "the fault " + c.Record().String(), Share: s.share(&q, 0)})
 	}
 	for i, op := range s.Plan.Ops {
-		if len(all) == maxParts {
+		if len(all) >= maxParts {
 			break
 		}
 		q := *s.Plan

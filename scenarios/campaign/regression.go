@@ -191,7 +191,7 @@ func (g *regression) conclude(c *checked, lost []string, standIn bool) {
 	case gap == "":
 		c.State, c.Says = Fixed, "it passes"
 	case standIn:
-		c.State, c.Says = Fixed, gap+", but the plan still guards the fix: similar plans, its neighbors, run in its place"
+		c.State, c.Says = Fixed, gap+", so similar plans run in its place"
 	case g.fixedWithoutLoad(c, lost):
 		c.State, c.Says = Fixed, gap+", but its faults still fire"
 	default:

@@ -39,6 +39,12 @@ func (c *Config) addObserved(r *seedResult, o observation) {
 	if len(shared.Ledger) == 0 {
 		return
 	}
+	shared.Ledger = slices.Clone(shared.Ledger)
+	for i := range shared.Ledger {
+		if excuse := &shared.Ledger[i].Excuse; excuse.Seed != "" { // the first seed of its block may be outside the hunt
+			excuse.Seed = r.Outcome.Seed
+		}
+	}
 	if out.Recipes != nil {
 		isOther := func(p recorded.Property) bool { return p.Kind != recorded.Attempt }
 		shared.Attempts = slices.DeleteFunc(slices.Clone(recorded.Items(out.Recipes.Properties)), isOther)

@@ -62,7 +62,7 @@ func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outco
 	if ctx.Err() != nil {
 		f.Notes = append(f.Notes, "Shrinking was stopped early; zoobreak shrink continues it.")
 	} else if len(f.Plan.Faults) > fewFaults && f.Runs > 0 && t.budget != nil && !s.affordable() {
-		f.Notes = append(f.Notes, "Shrinking has spent its budget, and fewer faults may be enough. To search longer, give the plan to zoobreak shrink, or set the test's option for shrinking to a number of runs.")
+		f.Notes = append(f.Notes, "Shrinking has spent its budget, and fewer faults may be enough. To search longer, give the plan to zoobreak shrink, or set ZOOBREAK_SHRINK to a number of runs.")
 	}
 	f.shrunkTo(f.Plan)
 	s.shareControl(f.Plan)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -57,6 +58,7 @@ func (c *chooser) addLostSessions(process int) {
 			continue
 		}
 		c.addSessionEnd(s, rank)
+		c.addLostClaims(s, process, rank)
 		i := slices.IndexFunc(c.index.Ops, func(op history.Op) bool {
 			return op.Session == s.ID && op.Name == history.Handshake && op.Status == history.Fail && op.Return <= c.Until
 		})
@@ -64,6 +66,23 @@ func (c *chooser) addLostSessions(process int) {
 			c.add(Event{Op: &c.index.Ops[i]}, rank+1)
 		}
 		rank, found = rank+2, found+1
+	}
+}
+
+// addLostClaims adds how the process that breaks an invariant had got the nodes that the invariant read, if they ended with its session.
+// It may still rely on that reply.
+func (c *chooser) addLostClaims(s *held.Session, process, rank int) {
+	if c.Stalled || c.rankOf(process) != 0 {
+		return
+	}
+	for _, n := range c.index.Nodes() {
+		wasRead := slices.ContainsFunc(c.Reads, func(r recorded.NodeRead) bool { return r.Path == string(n.Path) })
+		if n.Session != s.ID || n.Removal != held.WithSession || n.Deleted > c.Until || !wasRead {
+			continue
+		}
+		if op := c.lastRequestOn(n); op != nil {
+			c.add(Event{Op: op}, rank).OfLead = true
+		}
 	}
 }
 

@@ -37,7 +37,7 @@ var (
 func (j *judge) describeAttempt(e *entry, end *history.Fact) {
 	e.attempt, e.kind = end, recorded.OwnCheck
 	if frames.ParseError(end.Guest.Error).IsMistake() {
-		e.kind = recorded.ProgrammingError
+		e.kind, e.Headline = recorded.ProgrammingError, "Call failed with a programming error"
 	}
 	var last *suffering
 	for _, s := range j.attemptsOfRun().callerOf(e.process).suffered {
