@@ -176,6 +176,9 @@ func (h *hunt) discover(ctx context.Context, start time.Time) (err error) {
 	if ctx.Err() != nil && h.For == 0 && !h.enough() {
 		h.summary.Missing = h.Runs() - min(h.Runs(), uint64(h.summary.Runs))
 	}
+	if errors.Is(ctx.Err(), context.Canceled) && h.For > 0 && !h.enough() {
+		h.summary.Missing = 1 // at least the next seed; nobody knows how many the time would have allowed
+	}
 	h.summary.Stopped = h.stopReason()
 	h.summary.conclude()
 	if err == nil {

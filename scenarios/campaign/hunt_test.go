@@ -305,6 +305,16 @@ func TestAnInterruptedHuntTellsWhatItHas(t *testing.T) {
 	}
 }
 
+func TestAnInterruptedHuntForATimeIsIncomplete(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	cfg := campaign.Config{Scenarios: only(servers()), From: 1, For: time.Hour, Pool: newPool(t, 1)}
+	cfg.Listen.Run = func(*outcome.Outcome) { cancel() }
+	summary, _, err := campaign.Hunt(ctx, cfg)
+	require.NoError(t, err)
+	require.Positive(t, summary.Missing)
+}
+
 // What was found before the interrupt is told as it was seen.
 func TestAnInterruptedHuntTellsItsFindings(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
