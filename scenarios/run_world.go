@@ -39,6 +39,12 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	if r.GuestChecks.Converge > 0 && !p.GuestServers { // the test has chosen it for outages of seconds
 		r.GuestChecks.Converge += 2 * r.Backoff
 	}
+	if !s.HasInProcessGuests() && !p.rules().FixedPropertyTimes {
+		r.GuestChecks.LeastConverge = private.Of(s).Settings.Settle
+	}
+	if !p.GuestServers { // their settle time is mostly for restarts, and the recovery time begins only after those
+		r.GuestChecks.LeastRecovery = r.GuestChecks.LeastConverge
+	}
 	r.Probe.Kind, r.Probe.Probe = kind.probe, service.GuestProbe
 	for i := 1; i <= p.Servers; i++ {
 		role, instance := roleOf(service.Roles, i)

@@ -131,6 +131,7 @@ func For(engine int) Rules {
 		UnnamedStalls:        until(9),
 		OnlyLongCutsExcuse:   until(10),
 		UnjudgedEndings:      until(11),
+		FixedPropertyTimes:   until(11),
 		FewerLogLevels:       until(7),
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),

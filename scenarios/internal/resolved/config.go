@@ -88,6 +88,8 @@ type GuestChecks struct {
 	Strict             bool
 	Failed             func() bool
 	Writes             []Write
+	// These two come from the settle time that a test of real processes has set, which can only lengthen the default times.
+	LeastConverge, LeastRecovery time.Duration
 }
 
 // Plan is what a run needs of a plan. Fields without a comment are those of scenarios.Plan.

@@ -114,7 +114,8 @@ func (w *world) session() time.Duration {
 
 // convergeTime is how long declarations have to come true. The nodes of a killed program stay until its lease runs out.
 func (w *world) convergeTime() time.Duration {
-	return cmp.Or(w.scenario.GuestChecks.Converge, 30*time.Second+max(8*w.scenario.Session, w.session())+2*w.scenario.Backoff)
+	checks, usual := w.scenario.GuestChecks, 30*time.Second+max(8*w.scenario.Session, w.session())
+	return cmp.Or(checks.Converge, max(usual, checks.LeastConverge)+2*w.scenario.Backoff)
 }
 
 // awaitScaledFaults runs past the plan's duration, until faults that were made longer have had their time.

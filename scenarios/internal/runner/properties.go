@@ -38,6 +38,7 @@ func (w *world) awaitProperties() error {
 
 func (w *world) newWait() recorded.Wait {
 	wait := properties.NewWait(w.now(), w.session()+w.scenario.Backoff, w.convergeTime(), w.scenario.GuestChecks.Converge)
+	wait.Recovery = max(wait.Recovery, w.scenario.GuestChecks.LeastRecovery)
 	wait.SparesEndings = !w.plan.Rules.EndingsAreJudged
 	if q := w.scenario.Quorum; q != nil {
 		wait.Quorum = &recorded.Quorum{Servers: q.Servers, Tolerates: q.Tolerates, FailOver: w.session()}
