@@ -18,9 +18,10 @@ var table []byte
 // bug is one report, and the general test that may show it.
 type bug struct {
 	Name, Report, Summary string
-	Libraries             []string // Maven's coordinates or pip's requirements, in which VERSION stands for a release
+	Blind                 bool     // it is of the blind sample: searchOnce judges it, and it needs no Fixed or Function
+	Libraries             []string // Maven's coordinates, pip's requirements or Go's modules, in which VERSION stands for a release
 	Affected, Fixed       string
-	Sources               []string // the first is the program, or a test of JUnit
+	Sources               []string // the first is the program, or a test of JUnit or Go
 	Flags                 []string // for the hunt of a program
 	Accept                []string // the rules that other defects break, at which that hunt goes on
 	Symptom               pattern  // matches the finding's signature, followed by its message

@@ -236,3 +236,112 @@
   sources: [examples/reported/pulsar/src/test/java/BookiesTest.java]
   symptom: view-converges
   function: PulsarRegistrationClient.<init>
+
+# The blind sample.
+
+- name: libkv-148
+  blind: true
+  report: https://github.com/docker/libkv/pull/148
+  summary: Put creates a node before it sets the value, so a reader gets an empty one
+  libraries: ["github.com/docker/libkv@VERSION"]
+  affected: v0.2.1
+  sources: [bench/reported/gotests/libkv/libkv_test.go]
+  accept: [slow-failover]
+  symptom: which nobody has put
+
+- name: go-zookeeper-34
+  blind: true
+  report: https://github.com/go-zookeeper/zk/pull/34
+  summary: the connection's callback is not told that an expiry has removed a watch
+  libraries: ["github.com/go-zookeeper/zk@VERSION"]
+  affected: v1.0.2
+  fixed: v1.0.3
+  sources: [bench/reported/gotests/callback/callback_test.go]
+  accept: [slow-failover]
+  symptom: ^view-converges
+
+- name: samuel-73
+  blind: true
+  report: https://github.com/samuel/go-zookeeper/pull/73
+  summary: a new session resets the xid, so two requests can have the same one
+  libraries: ["github.com/samuel/go-zookeeper@VERSION"]
+  affected: v0.0.0-20150415181332-d0e0d8e11f31
+  fixed: v0.0.0-20150817175050-177002e16a00
+  sources: [bench/reported/gotests/sharedconn/sharedconn_test.go]
+  accept: [slow-failover]
+  symptom: ^(program-stuck|test-failed|guest-panic)
+
+- name: samuel-67
+  blind: true
+  report: https://github.com/samuel/go-zookeeper/pull/67
+  summary: timeouts follow the requested session and not the granted one, so a client notices an outage after its expiry
+  libraries: ["github.com/samuel/go-zookeeper@VERSION"]
+  affected: v0.0.0-20150817175050-177002e16a00
+  fixed: v0.0.0-20161028232340-1d7be4effb13
+  sources: [bench/reported/gotests/election/election_test.go]
+  accept: [slow-failover]
+  symptom: ^(one-holder|leader-notified)
+
+- name: kazoo-645
+  blind: true
+  report: https://github.com/python-zk/kazoo/issues/645
+  summary: a TreeCache announces a node as added after its removal
+  libraries: ["kazoo==VERSION"]
+  affected: 2.8.0
+  sources: [bench/reported/programs/tree_events.py]
+  symptom: a removed job stays removed
+
+- name: kazoo-509
+  blind: true
+  report: https://github.com/python-zk/kazoo/pull/509
+  summary: add_auth during a reconnect ends the connection's thread
+  libraries: ["kazoo==VERSION"]
+  affected: 2.5.0
+  fixed: 2.6.0
+  sources: [bench/reported/programs/tenants.py]
+  flags: [--clients=1, --packages=kazoo]
+  symptom: Set changed size|^client-recovers
+
+- name: kazoo-577
+  blind: true
+  report: https://github.com/python-zk/kazoo/issues/577
+  summary: after many failed starts, the client blocks on its full socket pair
+  libraries: ["kazoo==VERSION"]
+  affected: 2.6.1
+  fixed: 2.7.0
+  sources: [bench/reported/programs/restarted_client.py]
+  flags: [--clients=1, --packages=kazoo]
+  symptom: the job keeps working
+
+- name: aiozk-87
+  blind: true
+  report: https://github.com/micro-fan/aiozk/issues/87
+  summary: connecting has no timeout, so one silent server stops the client
+  libraries: ["aiozk==VERSION"]
+  affected: 0.31.1
+  fixed: 0.32.0
+  sources: [bench/reported/programs/async_reader.py]
+  flags: [--clients=1, --packages=aiozk]
+  symptom: a read succeeds|^client-recovers|slow-failover
+
+- name: curator-181
+  blind: true
+  report: https://issues.apache.org/jira/browse/CURATOR-181
+  summary: a reconnect registers a service as it was before updateService
+  libraries: ["org.apache.curator:curator-x-discovery:VERSION", *log, &zoobreak "com.github.zoobreak:zoobreak:0.1.0-SNAPSHOT"]
+  affected: 2.7.0
+  fixed: 2.8.0
+  sources: [bench/reported/programs/UpdatedService.java, bench/reported/programs/Retry.java]
+  flags: [--clients=1, --packages=org.apache.curator]
+  symptom: my payload is the latest
+
+- name: curator-388
+  blind: true
+  report: https://issues.apache.org/jira/browse/CURATOR-388
+  summary: a PathChildrenCache stops when its container is removed
+  libraries: ["org.apache.curator:curator-recipes:VERSION", *zookeeper-3_5, *zoobreak]
+  affected: 4.0.0
+  fixed: 4.0.1
+  sources: [bench/reported/programs/CachedGroup.java, bench/reported/programs/Retry.java]
+  flags: [--packages=org.apache.curator]
+  symptom: ^view-converges

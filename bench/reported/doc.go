@@ -1,4 +1,4 @@
-// Command reported hunts bugs that users of Java and Python libraries have reported, in the releases that had them.
+// Command reported hunts bugs that users of Go, Java and Python libraries have reported, in the releases that had them.
 //
 // Owns: the table of bugs, the installation of their releases, and the rule by which one counts as found.
 //

@@ -16,6 +16,9 @@ import (
 // resources has the settings of logs and libraries, for every Java program.
 const resources = "bench/reported/programs/resources"
 
+// pythonHelpers has the module zoobreak.
+const pythonHelpers = "cmd/zoobreak/packages/python"
+
 // test is a bug's test, built for one release.
 type test struct {
 	release
@@ -38,9 +41,12 @@ func (r release) build() (test, error) {
 	if err := errors.Join(os.RemoveAll(r.dir()), os.MkdirAll(r.dir(), 0o755)); err != nil {
 		return test{}, err
 	}
+	if r.isGo() {
+		return test{release: r}, r.copyModule()
+	}
 	if r.isPython() {
-		source, err := os.ReadFile(r.Sources[0])
-		return test{r, r.installed()}, errors.Join(err, os.WriteFile(filepath.Join(r.dir(), filepath.Base(r.Sources[0])), source, 0o644))
+		helpers, err := filepath.Abs(pythonHelpers)
+		return test{r, r.installed() + ":" + helpers}, errors.Join(err, copyInto(r.dir(), r.Sources[0]))
 	}
 	jars, err := os.ReadFile(r.installed())
 	classes := filepath.Join(r.dir(), "classes")
@@ -53,25 +59,35 @@ func (r release) build() (test, error) {
 
 // command takes the option seeds=A..B or plan=FILE. Options have the same names for the command and for JUnit.
 func (t test) command(option string) *exec.Cmd {
-	options := func(prefix string) []string {
-		return []string{prefix + option, prefix + "shrink=" + strconv.Itoa(*shrink), prefix + "workers=" + strconv.Itoa(*workers)}
-	}
+	options := []string{option, "shrink=" + strconv.Itoa(*shrink), "workers=" + strconv.Itoa(*workers)}
 	if t.isJUnit() {
-		return exec.Command("java", append(options("-Dzoobreak."), "-Dzoobreak.binary="+*binary, "-cp", t.path,
+		return exec.Command("java", append(prefixed("-Dzoobreak.", options), "-Dzoobreak.binary="+*binary, "-cp", t.path,
 			"org.junit.platform.console.ConsoleLauncher", "execute", "--disable-banner", "--details=none", "--fail-if-no-tests", "-c", t.class())...)
 	}
-	program := []string{"--", "java", "-cp", t.path, t.class()}
-	if t.isPython() {
-		program = []string{"--env=PYTHONPATH=" + t.path, "--", "python3", filepath.Base(t.Sources[0])}
-	}
-	start := append([]string{"hunt", "--plans=zoobreak-plans"}, options("--")...)
+	start := append([]string{"hunt", "--plans=zoobreak-plans"}, prefixed("--", options)...)
 	for _, rule := range t.Accept {
 		start = append(start, "--accept="+rule)
 	}
 	if isReplay(option) { // a hunt would also search the plans near it
 		start = []string{"run", "--" + option}
 	}
-	return exec.Command(*binary, slices.Concat(start, []string{"--finish=false", "--clients=2"}, t.Flags, program)...)
+	return exec.Command(*binary, append(start, t.program()...)...)
+}
+
+// program ends the command line of a hunt or a replay.
+func (t test) program() []string {
+	program := []string{"--", "java", "-cp", t.path, t.class()}
+	if t.isPython() {
+		program = []string{"--env=PYTHONPATH=" + t.path, "--", "python3", filepath.Base(t.Sources[0])}
+	}
+	return slices.Concat([]string{"--finish=false", "--clients=2"}, t.Flags, program)
+}
+
+func prefixed(prefix string, options []string) (flags []string) {
+	for _, option := range options {
+		flags = append(flags, prefix+option)
+	}
+	return flags
 }
 
 func isReplay(option string) bool { return strings.HasPrefix(option, "plan=") }
@@ -103,14 +119,29 @@ func (r *result) takeFinding(dir, name string) error {
 			Seed int `json:",string"`
 		}
 	}
+	report := findFile(filepath.Join(dir, "zoobreak-out"), strings.TrimSuffix(filepath.Base(plan), ".json"))
+	err := errors.Join(readJSON(plan, &saved), r.readFinding(report))
+	r.plan, r.seed = filepath.Join(dir, name+".json"), saved.Plan.Seed
+	return errors.Join(err, os.Rename(plan, r.plan))
+}
+
+func (r *result) readFinding(report string) error {
 	var record struct {
 		Finding struct{ Signature, Message string }
 	}
-	report := findFile(filepath.Join(dir, "zoobreak-out"), strings.TrimSuffix(filepath.Base(plan), ".json"))
-	err := errors.Join(readJSON(plan, &saved), readJSON(filepath.Join(report, "finding.json"), &record))
-	r.plan, r.seed = filepath.Join(dir, name+".json"), saved.Plan.Seed
+	err := readJSON(filepath.Join(report, "finding.json"), &record)
 	r.signature, r.message = record.Finding.Signature, record.Finding.Message
-	return errors.Join(err, os.Rename(plan, r.plan))
+	return err
+}
+
+func copyInto(dir string, files ...string) error {
+	for _, file := range files {
+		data, err := os.ReadFile(file)
+		if err := errors.Join(err, os.WriteFile(filepath.Join(dir, filepath.Base(file)), data, 0o644)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // findFile returns a match in a folder, or in JUnit's folders for a class and a method below it, or "".

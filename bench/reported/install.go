@@ -40,7 +40,7 @@ func (r release) home() string {
 	return filepath.Join(*outDir, "libraries", fmt.Sprintf("%s-%x", r.version, sum[:4]))
 }
 
-// installed is what an installation leaves: Python's packages, or a file with the class path.
+// installed is what an installation leaves: Python's packages, a Go module, or a file with the class path.
 func (r release) installed() string { return filepath.Join(r.home(), "installed") }
 
 // install gets the releases that are missing. Maven starts once for all of them.
@@ -50,8 +50,10 @@ func install(bugs []*bug) error {
 		for _, r := range []release{{b, b.Affected}, {b, b.Fixed}} {
 			_, err := os.Stat(r.installed())
 			switch module := "<module>" + filepath.Base(r.home()) + "</module>"; {
-			case err == nil || slices.Contains(modules, module):
+			case err == nil || r.version == "" || slices.Contains(modules, module):
 				continue
+			case r.isGo():
+				err = r.installModule()
 			case r.isPython():
 				err = runTool("python3", append([]string{"-m", "pip", "install", "--target", r.installed()}, r.libraries()...)...)
 			default:

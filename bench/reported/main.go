@@ -17,6 +17,7 @@ var (
 	seedCount   = flag.Int("seeds", 20, "the `number` of seeds")
 	shrink      = flag.Int("shrink", 0, "the most `runs` that shrink a finding")
 	workers     = flag.Int("workers", runtime.NumCPU(), "the `number` of a hunt's workers")
+	modes       = flag.String("with", "thorough,kills,pauses", "the `modes` of faults for the blind sample")
 	onlyInstall = flag.Bool("install", false, "only download the libraries; the hunts then need no network")
 )
 
@@ -73,9 +74,16 @@ func (b *bug) measure() (score, error) {
 	if err != nil {
 		return score{}, err
 	}
+	last := *firstSeed + *seedCount - 1
+	if b.Fixed == "" {
+		return b.searchOnce(affected, nil, *firstSeed, last)
+	}
 	fixed, err := release{b, b.Fixed}.build()
 	if err != nil {
 		return score{}, err
 	}
-	return b.search(affected, fixed, *firstSeed, *firstSeed+*seedCount-1)
+	if b.Blind {
+		return b.searchOnce(affected, fixed, *firstSeed, last)
+	}
+	return b.search(affected, fixed, *firstSeed, last)
 }
