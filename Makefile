@@ -165,7 +165,7 @@ help:
 	@echo '  make bench-calls         compare built-in calls with command lines; CALLS has more flags'
 	@echo '  make bench-raft          hunt the bugs that are planted in a small Raft store; RAFT has more flags'
 	@echo '  make bench-recipes       hunt the mistakes that are planted in recipes on go-zookeeper/zk; RECIPES has more flags'
-	@echo '  make bench-reported      hunt reported bugs of Java and Python libraries; REPORTED has flags and names'
+	@echo '  make bench-reported      hunt reported bugs of Go, Java and Python libraries; REPORTED has flags and names'
 	@echo '  make bench-large         measure the memory and restart time of a server with a million znodes'
 	@echo '  make screenshots         save every page (light, dark, phone, print) and plot in screenshots/'
 

@@ -12,6 +12,9 @@ import (
 	"strconv"
 )
 
+// errUndecided is for a hunt that has tested nothing, as when a plan's faults do not fire on the fixed release.
+var errUndecided = errors.New("undecided")
+
 // surveyor is a test on one release, in a hunt that goes on after each finding.
 type surveyor interface {
 	survey(name, option string) ([]result, error)
@@ -30,11 +33,12 @@ func (b *bug) searchOnce(affected, fixed surveyor, first, last int) (s score, er
 		}
 		var control []result
 		if fixed != nil {
-			if control, err = fixed.survey("finding-"+strconv.Itoa(i+1), "plan="+f.plan); err != nil {
-				return s, err
-			}
+			control, err = fixed.survey("finding-"+strconv.Itoa(i+1), "plan="+f.plan)
 		}
-		if !slices.ContainsFunc(control, b.hasSymptom) {
+		if err != nil && !errors.Is(err, errUndecided) {
+			return s, err
+		}
+		if err == nil && !slices.ContainsFunc(control, b.hasSymptom) {
 			s.seed = f.seed
 			return s, nil
 		}
@@ -68,6 +72,9 @@ func (t test) survey(name, option string) ([]result, error) {
 	if err := os.Rename(filepath.Join(t.dir(), "zoobreak-out"), reports); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
+	if !t.isGo() && cmd.ProcessState.ExitCode() == 2 {
+		failure = errUndecided
+	}
 	findings, err := readFindings(reports)
 	if err == nil && failure != nil && (cmd.ProcessState.ExitCode() != 1 || len(findings) == 0) {
 		err = fmt.Errorf("no verdict: %w; see %s.txt", failure, reports)
@@ -76,9 +83,8 @@ func (t test) survey(name, option string) ([]result, error) {
 }
 
 func readFindings(reports string) (findings []result, err error) {
-	files, err := fs.Glob(os.DirFS(reports), "*/finding.json")
-	for _, file := range files {
-		report := filepath.Join(reports, filepath.Dir(file))
+	for _, file := range findFiles(reports, "*/finding.json") {
+		report := filepath.Dir(file)
 		var plan struct {
 			Seed int `json:",string"`
 		}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -144,15 +145,19 @@ func copyInto(dir string, files ...string) error {
 	return nil
 }
 
-// findFile returns a match in a folder, or in JUnit's folders for a class and a method below it, or "".
-func findFile(folder, pattern string) string {
+// findFiles returns the matches in a folder, and two levels below it, where JUnit's tests and given plans have theirs.
+func findFiles(folder, pattern string) (files []string) {
 	for _, below := range []string{"", "*/*/"} {
-		if matches, _ := fs.Glob(os.DirFS(folder), below+pattern); len(matches) > 0 {
-			return filepath.Join(folder, matches[0])
+		matches, _ := fs.Glob(os.DirFS(folder), below+pattern)
+		for _, match := range matches {
+			files = append(files, filepath.Join(folder, match))
 		}
 	}
-	return ""
+	return files
 }
+
+// findFile returns the first match, or "".
+func findFile(folder, pattern string) string { return cmp.Or(findFiles(folder, pattern)...) }
 
 func readJSON[T any](file string, into *T) error {
 	data, err := os.ReadFile(file)

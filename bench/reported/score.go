@@ -77,7 +77,7 @@ func (s score) String() string {
 		text += fmt.Sprintf("; seeds with another symptom: %d", s.unrelated)
 	}
 	if s.unfixed > 0 {
-		text += fmt.Sprintf("; plans that the fixed release fails too: %d", s.unfixed)
+		text += fmt.Sprintf("; plans that the fixed release does not pass: %d", s.unfixed)
 	}
 	return text
 }

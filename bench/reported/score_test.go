@@ -51,12 +51,13 @@ func TestAWarningCountsOnlyIfTheFixedReleaseLacksIt(t *testing.T) {
 	require.Equal(t, score{seed: 3, unfixed: 1}, s)
 }
 
-func TestEachBugHasTwoReleasesAndATest(t *testing.T) {
+func TestEachBugHasItsReleasesAndATest(t *testing.T) {
 	bugs, err := bugsNamed(nil)
 	require.NoError(t, err)
 	for _, b := range bugs {
 		require.NotEqual(t, release{b, b.Affected}.libraries(), release{b, b.Fixed}.libraries(), b.Name)
-		require.False(t, b.Symptom.MatchString("") || b.Function.MatchString(""), b.Name)
+		require.True(t, b.Blind || b.Fixed != "", b.Name)
+		require.False(t, b.Symptom.MatchString("") || !b.Blind && b.Function.MatchString(""), b.Name)
 		for _, source := range b.Sources {
 			require.FileExists(t, filepath.Join("../..", source))
 		}

@@ -11,7 +11,9 @@ public class CachedGroup {
         var zk = CuratorFrameworkFactory.newClient(System.getenv("ZOOKEEPER"), 4000, 4000, new RetryNTimes(3, 500));
         zk.start();
         var instance = System.getenv("ZOOBREAK_INSTANCE");
-        if (instance.equals("1")) follow(new PathChildrenCache(zk, "/group", true));
+        if (instance.equals("1")) {
+            follow(new PathChildrenCache(zk, "/group", true));
+        }
         var path = "/group/member" + instance;
         while (true) {
             Retry.untilDone("join", () -> {

@@ -10,6 +10,7 @@ from aiozk import ZKClient
 from aiozk.exc import ZKError
 
 # A deadline outlasts a killed process, so the next one goes on with the same read.
+# A power loss empties this file, and can so cause a false finding, which the fixed release has too.
 progress = Path("/tmp/reads")
 
 
