@@ -74,6 +74,34 @@ func (s *symptom) isUncounted(watch *history.Op) bool {
 
 func isReadyNode(p wire.Path) bool { return path.Base(string(p)) == "ready" }
 
+// entersAgain recognizes a party of kazoo's that was counted when the barrier opened. It has repeated its enter after a reconnect,
+// when another had already begun to leave and so had deleted the ready node.
+func entersAgain(s *symptom) *history.Op {
+	if !s.mayWaitIn("barrier.py", "_inner_enter") && !s.mayWaitIn("barrier.py", "_inner_leave") {
+		return nil
+	}
+	return s.stuckParty(kazooParty, func(watch *history.Op) bool {
+		own := held.First(s.Nodes(), func(n *held.Node) bool { return n.Client == watch.Client && n.Dir() == directoryOf(watch) })
+		if own == nil || !isReadyNode(watch.Path) || watch.Code != wire.NoNode || s.exists(watch.Path) {
+			return false
+		}
+		create := s.createOf(own)
+		isOneCall := create != nil && !s.movesOn(create) && !s.Died.Between(own.Client, create.Call, s.by)
+		return isOneCall && slices.ContainsFunc(s.Requests(own.Client, create.Call, watch.Call), held.IsHandshake) && s.isCreatedBeside(watch.Path, own)
+	})
+}
+
+// isCreatedBeside reports whether a path was created while a node existed.
+func (s *symptom) isCreatedBeside(p wire.Path, n *held.Node) bool {
+	creates := func(c *history.Fact) bool { return c.Path == p && c.Guest.Event == wire.NodeCreated }
+	for _, t := range s.Transactions() {
+		if existsAt(n, t.Seq) && slices.ContainsFunc(t.Changes, creates) {
+			return true
+		}
+	}
+	return false
+}
+
 // enterMissesReady recognizes a party of Curator's that is still in enter after a reconnect, although it should have returned.
 func enterMissesReady(s *symptom) *history.Op {
 	if !s.mayWaitIn(curatorBarrier, "internalEnter") && !s.mayWaitIn(curatorBarrier, "internalLeave") {

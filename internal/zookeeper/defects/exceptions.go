@@ -33,17 +33,28 @@ func leasesAreGone(s *symptom) *history.Op {
 	if !s.throws("NoNodeException") || !s.isInSemaphore() || !s.isIn("GetChildrenBuilderImpl.java", "forPath") {
 		return nil
 	}
-	listing := s.lastSent(s.failure.Client, func(op *history.Op) bool { return held.IsListing(op) && op.Code == wire.NoNode })
-	if listing == nil {
+	return s.ifOwnNodeExpired(s.lastSent(s.failure.Client, func(op *history.Op) bool { return held.IsListing(op) && op.Code == wire.NoNode }))
+}
+
+// barrierIsGone recognizes an enter that counts the parties, or opens the barrier, after its own node has expired.
+func barrierIsGone(s *symptom) *history.Op {
+	if !s.throws("NoNodeException") || !s.isIn(curatorBarrier, "internalEnter") {
 		return nil
 	}
-	lease := held.Last(s.Nodes(), func(n *held.Node) bool {
-		return n.Client == listing.Client && n.Dir() == listing.Path && n.Created < s.by
+	return s.ifOwnNodeExpired(s.lastSent(s.failure.Client, func(op *history.Op) bool {
+		return op.Code == wire.NoNode && (held.IsListing(op) || held.IsCreate(op) && isReadyNode(op.Path))
+	}))
+}
+
+// ifOwnNodeExpired returns a request if the last node of its process in that directory has ended with its session, or else nil.
+func (s *symptom) ifOwnNodeExpired(op *history.Op) *history.Op {
+	own := held.Last(s.Nodes(), func(n *held.Node) bool {
+		return op != nil && n.Client == op.Client && n.Dir() == directoryOf(op) && n.Created < s.by
 	})
-	if lease == nil || lease.Removal != held.WithSession {
+	if own == nil || own.Removal != held.WithSession {
 		return nil
 	}
-	return listing
+	return op
 }
 
 // barrierRetry recognizes a write of a party's node that failed because its previous attempt had succeeded.

@@ -83,6 +83,20 @@ func TestABarrierThatIsNeverRemovedIsTheUsersBug(t *testing.T) {
 	require.Empty(t, nameIn(log, f))
 }
 
+func TestAPartyThatWasNeverCountedIsTheUsersBug(t *testing.T) {
+	log, f := recordedRun(t, "kazoo-double-barrier-retry")
+	log.Facts = slices.DeleteFunc(log.Facts, func(f history.Fact) bool { return f.Kind == history.NodeChanged && isReadyNode(f.Path) })
+	require.Empty(t, nameIn(log, f))
+}
+
+func TestALeaseWhoseOwnerDoesNotWaitIsNoDeadlock(t *testing.T) {
+	log, f := recordedRun(t, "curator-semaphore-deadlock")
+	for i := range log.Ops {
+		log.Ops[i].Watches = log.Ops[i].Watches && log.Ops[i].Client != 1
+	}
+	require.Empty(t, nameIn(log, f))
+}
+
 func TestAnItemThatTheConsumerGotIsTheUsersLoss(t *testing.T) {
 	log, f := recordedRun(t, "kazoo-queue-lost-item")
 	for i := range log.Ops {

@@ -177,6 +177,28 @@ func abandonedNode(s *symptom) *history.Op {
 	return attempt[0]
 }
 
+// leasesBlockEachOther recognizes a semaphore of Curator's whose leases all belong to waiters. Its inner mutex should admit only
+// one, but one of them had lost that with its session.
+func leasesBlockEachOther(s *symptom) (intruder *history.Op) {
+	if s.node == nil || !matches(curatorLease, s.node.Path) {
+		return nil
+	}
+	leases := slices.DeleteFunc(slices.Clone(s.Nodes()), func(n *held.Node) bool { return n.Dir() != s.node.Dir() || !existsAt(n, s.by) })
+	for _, n := range leases {
+		last := s.lastSent(n.Client, func(op *history.Op) bool { return directoryOf(op) == n.Dir() })
+		if len(leases) < 2 || !s.isUnused(n) || last == nil || !last.Watches || !lists(last, leases[len(leases)-1]) {
+			return nil
+		}
+		mutex := held.Last(s.Nodes(), func(m *held.Node) bool {
+			return m.Client == n.Client && m.Dir() == n.Dir().Parent()+"/locks" && m.Born < n.Born
+		})
+		if mutex != nil && mutex.Session != n.Session && mutex.Removal == held.WithSession {
+			intruder = last
+		}
+	}
+	return intruder
+}
+
 // failedLock recognizes the node of a Lock of go-zookeeper/zk that lost its connection before it saw its turn.
 func failedLock(s *symptom) *history.Op {
 	attempt, n := s.attemptOf(goLockNode), s.node

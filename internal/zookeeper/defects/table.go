@@ -59,6 +59,10 @@ var Table = []Defect{
 		Effect: "A disconnect drops the watch of DoubleBarrier.enter or leave. The call never returns, and the other parties wait too.",
 	},
 	{
+		Name: "kazoo/double-barrier-retry", Library: Library{"kazoo", "2.11"}, recognize: entersAgain, recipe: kazooBarriers, blocks: true,
+		Effect: "After a disconnect, DoubleBarrier.enter starts again. If another party has begun to leave by then, it never returns.",
+	},
+	{
 		Name: "kazoo/barrier-wait", Library: kazoo, recognize: barrierWait, recipe: kazooBarriers, blocks: true,
 		Effect: "A disconnect drops the watch of Barrier.wait, which then never returns.",
 		Remedy: Remedy{timeOutAndRepeat, kazooWaitExample},
@@ -117,6 +121,11 @@ var Table = []Defect{
 		Remedy: Remedy{closeAfterError, curatorExample},
 	},
 	{
+		Name: "curator/semaphore-deadlock", Library: Library{"Curator", "5.9"}, recognize: leasesBlockEachOther,
+		recipe: []string{"/InterProcessSemaphoreV2.java"}, blocks: true,
+		Effect: "If the session expires during a semaphore's acquire, two clients can each create a lease and wait for the other's.",
+	},
+	{
 		Name: "curator/latch-reset", Library: curator, recognize: latchReset, recipe: []string{"/LeaderLatch.java"},
 		Effect: "After a reconnect, LeaderLatch creates a second node and deletes the first while it leads, so two clients lead.",
 	},
@@ -125,6 +134,10 @@ var Table = []Defect{
 	{
 		Name: "curator/double-barrier-retry", Library: curator, recognize: barrierRetry,
 		Effect: "After a lost reply, DistributedDoubleBarrier repeats its create or delete, and throws NodeExists or NoNode.",
+	},
+	{
+		Name: "curator/double-barrier-no-node", Library: Library{"Curator", "5.9"}, recognize: barrierIsGone,
+		Effect: "If the session expires during DistributedDoubleBarrier.enter, and the empty directory is removed, the call throws NoNode.",
 	},
 	{
 		Name: "curator/double-barrier-wait", Library: curator, recognize: enterMissesReady,

@@ -26,6 +26,7 @@ var (
 	kazooItem      = regexp.MustCompile(`/entry-\d{3}-\d{10}$`)
 	curatorNode    = regexp.MustCompile(`^.*/_c_` + uuid + `-`)
 	curatorLatch   = regexp.MustCompile(`^.*/_c_` + uuid + `-latch-`)
+	curatorLease   = regexp.MustCompile(`^.*/leases/_c_` + uuid + `-lease-`)
 	curatorParty   = regexp.MustCompile(`/` + uuid + `$`)
 	curatorItem    = regexp.MustCompile(`/(qn|queue)-[^/]*\d{10}$`)
 	goNode         = regexp.MustCompile(`^.*/_c_` + hexID + `-`)
