@@ -24,8 +24,9 @@ type hunter struct {
 
 // finding has the fields of a saved plan that are measured.
 type finding struct {
-	Rule string `json:"rule"`
-	Plan struct {
+	Rule      string `json:"rule"`
+	Signature string `json:"signature"`
+	Plan      struct {
 		Seed   int               `json:"seed,string"`
 		Faults []json.RawMessage `json:"faults"`
 	} `json:"plan"`
@@ -58,7 +59,7 @@ func (h *hunter) hunt(m coord.Mistake, first, last int) (*finding, error) {
 	output, failure := h.test(dir, m, flags...)
 	f, err := earliest(filepath.Join(dir, "testdata", "zoobreak"))
 	if err == nil && f == nil && failure != nil {
-		if reports, _ := filepath.Glob(filepath.Join(dir, "zoobreak-out", "*", "finding.json")); len(reports) > 0 && m.Name != "" {
+		if len(reportsIn(dir)) > 0 && m.Name != "" {
 			log.Printf("%s, %s: no replay showed its failure, which tier A allows; it counts as missed", m.Name, h.name)
 			return nil, nil
 		}
@@ -102,17 +103,24 @@ func earliest(plans string) (*finding, error) {
 	}
 	var first *finding
 	for _, file := range files {
-		data, err := os.ReadFile(file)
+		f, err := readJSON[finding](file)
 		if err != nil {
 			return nil, err
-		}
-		var f finding
-		if err := json.Unmarshal(data, &f); err != nil {
-			return nil, fmt.Errorf("%s: %w", file, err)
 		}
 		if first == nil || f.Plan.Seed < first.Plan.Seed {
 			first = &f
 		}
 	}
 	return first, nil
+}
+
+func readJSON[T finding | report](file string) (value T, err error) {
+	data, err := os.ReadFile(file)
+	if err != nil {
+		return value, err
+	}
+	if err := json.Unmarshal(data, &value); err != nil {
+		return value, fmt.Errorf("%s: %w", file, err)
+	}
+	return value, nil
 }

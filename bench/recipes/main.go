@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"log"
@@ -23,6 +24,7 @@ func main() {
 	ofServices := flag.Bool("services", false, "the binaries are tests of package services, and not of coord")
 	shrinks := flag.Bool("shrink", false, "shrink each finding, count its faults, and replay its plan on the correct form")
 	keep := flag.String("keep", "", "copy the findings into this new `folder`, for bench/leads")
+	together := flag.Int("together", 0, "with -services: hunt so many combinations of three mistakes, which each name draws anew")
 	flag.Parse()
 	log.SetFlags(0)
 	pattern, err := regexp.Compile(*only)
@@ -43,7 +45,15 @@ func main() {
 		mistakes = services.Mistakes
 	}
 	mistakes = slices.DeleteFunc(slices.Clone(mistakes), func(m coord.Mistake) bool { return !pattern.MatchString(m.Name) })
-	if err := measure(columns, mistakes); err != nil {
+	switch {
+	case *together == 0:
+		err = measure(columns, mistakes)
+	case *ofServices:
+		err = measureTogether(columns, mistakes, *together)
+	default:
+		err = errors.New("-together needs -services")
+	}
+	if err != nil {
 		log.Fatal("recipes: ", err)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -20,16 +21,18 @@ const (
 	port      = ":8080"
 )
 
-// hunt runs three instances of a service, and one process that uses them. MISTAKE, SUBTEST and SESSION are as in package coord.
+// hunt runs three instances of a service, and one process that uses them. MISTAKE, SUBTEST and SESSION are as in package coord,
+// but MISTAKE can have several names, with blanks between them.
 func hunt(t *testing.T, serve func(*zootest.Process, Config) error, use func(*user), options ...zootest.Option) {
 	session, err := time.ParseDuration(cmp.Or(os.Getenv("SESSION"), "4s"))
 	require.NoError(t, err, "SESSION")
-	var mistake coord.Mistake
-	if name := os.Getenv("MISTAKE"); name != "" {
+	var mistakes []coord.Mistake
+	for name := range strings.FieldsSeq(os.Getenv("MISTAKE")) {
 		i := slices.IndexFunc(Mistakes, func(m coord.Mistake) bool { return m.Name == name })
 		require.GreaterOrEqual(t, i, 0, "MISTAKE: there is no %q; see mistakes.go", name)
-		mistake = Mistakes[i]
-	} else {
+		mistakes = append(mistakes, Mistakes[i])
+	}
+	if len(mistakes) == 0 {
 		options = append(options, zootest.Seeds(8)) // for make test
 	}
 	test := func(t *testing.T) {
@@ -44,7 +47,7 @@ func hunt(t *testing.T, serve func(*zootest.Process, Config) error, use func(*us
 			require.NoError(t, err)
 			require.NoError(t, serve(p, Config{
 				ID: fmt.Sprint("i", p.Index()), Servers: p.Servers(), SessionTimeout: session, RetryPause: 100 * time.Millisecond,
-				Dial: p.Dial, Listener: listener, Log: p, Mistake: mistake,
+				Dial: p.Dial, Listener: listener, Log: p, Mistakes: mistakes,
 			}))
 		}, options...)
 	}

@@ -23,7 +23,7 @@ type Config struct {
 	Dial           zk.Dialer
 	Listener       net.Listener // for the HTTP API
 	Log            zk.Logger
-	Mistake        coord.Mistake
+	Mistakes       []coord.Mistake
 }
 
 var openACL = zk.WorldACL(zk.PermAll)

@@ -1,6 +1,10 @@
 package services
 
-import "github.com/zoobreak/zoobreak/bench/recipes/coord"
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/bench/recipes/coord"
+)
 
 // Mistakes lists those of both services.
 var Mistakes []coord.Mistake
@@ -10,6 +14,8 @@ func define(test, name string) coord.Mistake {
 	Mistakes = append(Mistakes, m)
 	return m
 }
+
+func (c *Config) makes(m coord.Mistake) bool { return slices.Contains(c.Mistakes, m) }
 
 var (
 	// A member does not register again after its session has expired.

@@ -85,7 +85,7 @@ func (k *clerk) read(id string) (order, error) {
 func (k *clerk) submit(r *http.Request) (err error) {
 	id := r.PathValue("id")
 	node, entry := create(ordersDir+"/"+id, placed, 0), create(queueDir+"/"+id, "", 0)
-	if k.Mistake == submitsInTwoSteps {
+	if k.makes(submitsInTwoSteps) {
 		if _, err = k.conn.Create(node.Path, node.Data, 0, openACL); err == nil {
 			err = k.ensure(entry)
 		}
@@ -93,9 +93,9 @@ func (k *clerk) submit(r *http.Request) (err error) {
 		_, err = k.conn.Multi(node, entry)
 	}
 	switch {
-	case errors.Is(err, zk.ErrConnectionClosed) && k.Mistake == acknowledgesUnknown:
+	case errors.Is(err, zk.ErrConnectionClosed) && k.makes(acknowledgesUnknown):
 		return nil
-	case errors.Is(err, zk.ErrNodeExists) && k.Mistake == overwritesOrder:
+	case errors.Is(err, zk.ErrNodeExists) && k.makes(overwritesOrder):
 		_, err = k.conn.Set(node.Path, node.Data, -1)
 	}
 	return ignore(err, zk.ErrNodeExists)
@@ -108,7 +108,7 @@ func (k *clerk) cancel(r *http.Request) error {
 		return err
 	case o.state == placed:
 		_, err = k.conn.Multi(o.moveTo(cancelled))
-	case o.state == reserved, o.state == cancelled && k.Mistake == cancelsTwice:
+	case o.state == reserved, o.state == cancelled && k.makes(cancelsTwice):
 		err = k.restock(o)
 	}
 	return err
@@ -128,7 +128,7 @@ func (k *clerk) stock() (items int, version int32, err error) {
 		return 0, 0, err
 	}
 	items, err = strconv.Atoi(string(data))
-	if k.Mistake == overwritesStock {
+	if k.makes(overwritesStock) {
 		return items, -1, err
 	}
 	return items, stat.Version, err

@@ -12,7 +12,7 @@ import (
 // work finishes each order of the queue that no other worker has.
 func (k *clerk) work(w *watches) (err error) {
 	var ids []string
-	if k.Mistake == watchesLate {
+	if k.makes(watchesLate) {
 		ids, _, err = k.conn.Children(queueDir)
 	} else {
 		ids, err = w.children(queueDir)
@@ -26,7 +26,7 @@ func (k *clerk) work(w *watches) (err error) {
 			return fmt.Errorf("order %s: %w", id, err)
 		}
 	}
-	if k.Mistake == watchesLate {
+	if k.makes(watchesLate) {
 		_, err = w.children(queueDir)
 	}
 	return err
@@ -47,7 +47,7 @@ func (k *clerk) attend(w *watches, id string) error {
 			return err
 		}
 	}
-	if k.Mistake == skipsAfterError {
+	if k.makes(skipsAfterError) {
 		k.handled[id] = true
 	}
 	if err := k.finish(id); err != nil {
@@ -66,7 +66,7 @@ func (k *clerk) finish(id string) error {
 		if err != nil || steps[o.state] == nil {
 			return err
 		}
-		if k.Mistake == trustsClaim {
+		if k.makes(trustsClaim) {
 			o.version = -1
 		}
 		time.Sleep(k.shop.StepTime)
@@ -85,7 +85,7 @@ func (k *clerk) reserve(o order) error {
 	switch {
 	case items == 0:
 		_, err = k.conn.Multi(o.moveTo(rejected))
-	case k.Mistake == reservesInTwoSteps:
+	case k.makes(reservesInTwoSteps):
 		if _, err = k.conn.Multi(take); err == nil {
 			_, err = k.conn.Multi(o.moveTo(reserved))
 		}
@@ -97,7 +97,7 @@ func (k *clerk) reserve(o order) error {
 
 func (k *clerk) pay(o order) (err error) {
 	payment := create(paymentsDir+"/"+o.id+"-", "", zk.FlagSequence)
-	if k.Mistake != paysBeforeCommit {
+	if !k.makes(paysBeforeCommit) {
 		_, err = k.conn.Multi(payment, o.moveTo(paid))
 	} else if err = k.ensure(payment); err == nil {
 		_, err = k.conn.Multi(o.moveTo(paid))

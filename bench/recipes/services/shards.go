@@ -61,7 +61,7 @@ func (m *member) register(w *watches) error {
 	if err := m.ensure(create(node, "", zk.FlagEphemeral)); err != nil {
 		return err
 	}
-	if m.Mistake == registersOnce {
+	if m.makes(registersOnce) {
 		return errDone
 	}
 	_, _, err := w.get(node)
@@ -88,14 +88,14 @@ func (m *member) followPlan(w *watches) error {
 }
 
 func (m *member) take(w *watches, shard string) error {
-	if _, has := m.serving.Load(shard); has && m.Mistake == remembersClaims {
+	if _, has := m.serving.Load(shard); has && m.makes(remembersClaims) {
 		return nil
 	}
 	created, err := m.claim(shard)
 	if err != nil {
 		return err
 	}
-	if m.Mistake == skipsHandover {
+	if m.makes(skipsHandover) {
 		if _, claim, err := m.conn.Get(ownerOf(shard)); err != nil || !m.owns(claim) {
 			return err
 		}
@@ -106,7 +106,7 @@ func (m *member) take(w *watches, shard string) error {
 		return err
 	case !m.owns(claim):
 		m.serving.Delete(shard)
-	case created || m.Mistake != missesOwnClaim:
+	case created || !m.makes(missesOwnClaim):
 		m.serving.Store(shard, true)
 	}
 	return nil
@@ -126,7 +126,7 @@ func (m *member) claim(resource string) (created bool, err error) {
 }
 
 func (m *member) release(shard string) error {
-	if _, has := m.serving.Load(shard); has && m.Mistake == releasesBlindly {
+	if _, has := m.serving.Load(shard); has && m.makes(releasesBlindly) {
 		if err := ignore(m.conn.Delete(ownerOf(shard), -1), zk.ErrNoNode); err != nil {
 			return err
 		}
@@ -171,7 +171,7 @@ func (m *member) append(r *http.Request) error {
 	if _, has := m.serving.Load(shard); !has {
 		return errNotOwner
 	}
-	if m.Mistake == appendsUnfenced {
+	if m.makes(appendsUnfenced) {
 		return m.overwrite(shard, nextOffset)
 	}
 	offset, version, err := m.readAsOwner(shard)

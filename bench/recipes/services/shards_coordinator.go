@@ -12,14 +12,14 @@ func (m *member) coordinate(w *watches) error {
 	if err == nil && m.elected {
 		err = m.updatePlan(w)
 	}
-	if err != nil && m.elected && m.Mistake == stopsAtError {
+	if err != nil && m.elected && m.makes(stopsAtError) {
 		return errDone
 	}
 	return err
 }
 
 func (m *member) campaign(w *watches) error {
-	if m.elected && m.Mistake == coordinatesForever {
+	if m.elected && m.makes(coordinatesForever) {
 		return nil
 	}
 	if _, err := m.claim(planName); err != nil {
@@ -43,7 +43,7 @@ func (m *member) updatePlan(w *watches) error {
 	}
 	slices.Sort(members)
 	balance := func(plan string) string { return strings.Join(m.balance(strings.Fields(plan), members, size), " ") }
-	if m.Mistake == coordinatesForever {
+	if m.makes(coordinatesForever) {
 		return m.overwrite(planName, balance)
 	}
 	plan, version, err := m.readAsOwner(planName)
@@ -56,7 +56,7 @@ func (m *member) updatePlan(w *watches) error {
 // prepareShards returns the number of shards, each of which then has a node for its state.
 func (m *member) prepareShards(w *watches) (int, error) {
 	get := w.get
-	if m.Mistake == ignoresResize {
+	if m.makes(ignoresResize) {
 		get = m.conn.Get
 	}
 	data, _, err := get(sizeNode)
@@ -95,7 +95,7 @@ func (m *member) balance(plan, members []string, size int) []string {
 			move(shard)
 		}
 	}
-	for m.Mistake != movesOnlyOrphans {
+	for !m.makes(movesOnlyOrphans) {
 		busiest := slices.MaxFunc(members, byLoad)
 		if byLoad(busiest, slices.MinFunc(members, byLoad)) <= 1 {
 			break
