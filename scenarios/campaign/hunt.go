@@ -126,7 +126,7 @@ type Listener struct {
 func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	start := time.Now()
 	h := &hunt{Config: c, firstRun: map[string]int{}, summary: newSummary(c.Accept)}
-	h.samples, h.accepted = map[findingKey][]Found{}, map[string][]Found{}
+	h.variants, h.accepted = newVariantSearch(c.Pool), map[string][]Found{}
 	h.runner = newSeeds(&h.Config)
 	h.summary.strict = c.strictOnes()
 	h.summary.expect(c.names(), c.Expected, c.Strategy != "")
@@ -211,8 +211,8 @@ type hunt struct {
 	firstUndecided *outcome.Outcome
 	likeFirst      int
 
-	samples  map[findingKey][]Found // later failures, which may be variants
-	accepted map[string][]Found     // by pattern: some of the bugs that it has accepted
+	variants *variantSearch
+	accepted map[string][]Found // by pattern: some of the bugs that it has accepted
 	told     []Found
 }
 
@@ -355,14 +355,10 @@ func (h *hunt) take(j job, r seedResult) {
 		h.Code.Add(first.Code)
 		h.Code.AddUncounted(first.Between)
 	}
-	for _, f := range ranked(out.Findings(), realProcesses(j.scenario)) { // a cause is announced first
-		seen := Seen(j.scenario, j.plan, out, f)
-		seen.Seed, seen.clues = j.seed, a.Clues
-		if h.reports(j.scenario.Name, f) {
-			h.see(j, seen)
-		} else {
-			h.sampleAccepted(seen)
-		}
+	h.seeAll(j, judgedRun{a, j.plan, r.Pattern})
+	for _, later := range r.Later {
+		later.Outcome.Exact, later.Outcome.Tier = out.Exact, out.Tier
+		h.seeAll(j, later)
 	}
 	if h.Listen.Record != nil {
 		h.Listen.Record(x)
@@ -376,12 +372,25 @@ func (h *hunt) take(j job, r seedResult) {
 	}
 }
 
+// seeAll takes the findings of one run of a seed.
+func (h *hunt) seeAll(j job, run judgedRun) {
+	for _, f := range ranked(run.Outcome.Findings(), realProcesses(j.scenario)) { // a cause is announced first
+		seen := Seen(j.scenario, run.Plan, run.Outcome, f)
+		seen.Seed, seen.clues = j.seed, run.Clues
+		if h.reports(j.scenario.Name, f) {
+			h.see(j, seen)
+			h.sample(seen, run.Pattern) // also the first, because shrinking may turn it into another bug
+		} else {
+			h.sampleAccepted(seen)
+		}
+	}
+}
+
 // see keeps the first finding of each key. One that fails its scenario replaces one that another scenario expects.
 func (h *hunt) see(j job, seen Found) {
 	signature := seen.Finding.Signature
 	if i := slices.IndexFunc(h.seen, func(f Found) bool { return keyOf(f.Finding) == keyOf(seen.Finding) }); i >= 0 {
 		if h.unexpected(h.seen[i]) || !h.unexpected(seen) {
-			h.sample(seen)
 			return
 		}
 		h.seen = slices.Delete(h.seen, i, i+1)

@@ -35,5 +35,5 @@ type seedRun struct {
 // RunSeed makes the runs that a hunt makes for the seed of a request.
 func (configMethods) RunSeed(c *Config, s *scenarios.Scenario, q worker.Request) (seedRun, error) {
 	r, err := newSeeds(c).run(job{scenario: s, request: q})
-	return seedRun{r.Outcome, r.Plan, 1 + r.Further, r.pattern}, err
+	return seedRun{r.Outcome, r.Plan, 1 + r.Further, r.Pattern}, err
 }

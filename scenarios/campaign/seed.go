@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"sync"
@@ -47,24 +48,34 @@ func (r *seeds) firstPlan(s *scenarios.Scenario, q worker.Request) (*scenarios.P
 	return r.draw(s, q, t)
 }
 
-// run makes the runs of a job's seed, up to the first that decides it.
+// run makes the runs of a job's seed, up to the first that decides it, unless the seed goes on.
 func (r *seeds) run(j job) (seedResult, error) {
 	var runs []judgedRun
-	x := r.begin(j)
+	x, decidedAfter := r.begin(j), 0
 	for t, ok := x.next(); ok; t, ok = x.next() {
+		if decidedAfter > 0 && t.OfRoot { // each seed of the root would repeat the same failure
+			continue
+		}
 		run, err := x.judge(t, len(runs) == 0)
 		if err != nil {
-			return seedResult{}, err
+			x.err = err
+			break
 		}
 		if runs = append(runs, run); r.config.decides(run, len(runs) == 1) {
-			break
+			if decidedAfter = cmp.Or(decidedAfter, len(runs)); !r.config.goesOn(j.scenario, run) {
+				break
+			}
 		}
 		x.planner.Learn(t, private.Of(&run.Answer).Observed)
 	}
-	if x.err != nil {
+	if x.err != nil && (decidedAfter == 0 || !stopped(x.err)) { // the end of a hunt's time must not lose a failure
 		return seedResult{}, x.err
 	}
-	result := r.config.merge(runs)
+	n := cmp.Or(decidedAfter, len(runs))
+	result := r.config.merge(runs[:n])
+	for _, later := range runs[n:] {
+		r.config.addLater(&result, later)
+	}
 	for _, o := range x.observed {
 		r.config.addObserved(&result, o)
 		result.addWrites(o)
@@ -96,7 +107,9 @@ func (x *plannedSeed) next() (planner.Try, bool) {
 		}
 		var seen observation
 		seen, x.err = x.observe(x.scenario, x.request, t)
-		x.observed = append(x.observed, seen)
+		if x.err == nil {
+			x.observed = append(x.observed, seen)
+		}
 		x.planner.Learn(t, seen.Observation)
 	}
 }
@@ -120,7 +133,7 @@ func (x *plannedSeed) outline(t planner.Try) (o planner.Outline) {
 // judge makes a run of the seed. Only the first has the plan, the trace and the output that the job may ask for.
 func (x *plannedSeed) judge(t planner.Try, isFirst bool) (run judgedRun, err error) {
 	q := x.request
-	run.pattern = t.Pattern
+	run.Pattern = t.Pattern
 	switch {
 	case isFirst && x.plan != nil:
 		run.Plan = x.plan

@@ -133,7 +133,7 @@ func TestASeedHasTheSameRunsAndVerdictWhereverItRuns(t *testing.T) {
 	assert.Equal(t, whole, records, "if only the worker knows the test")
 
 	for seed, want := range whole {
-		c := &campaign.Config{Pool: one}
+		c := &campaign.Config{Pool: one, KeepGoing: true}
 		run, err := private.Of(c).RunSeed(c, reporters[name].scenario(name), worker.Request{Scenario: name, Seed: scenarios.Seed{Root: seed}})
 		require.NoError(t, err)
 		assert.Equal(t, want.verdict, run.Outcome.Verdict, "seed %d alone", seed)
@@ -170,6 +170,19 @@ func TestLateRunsReachTheEndOfALoad(t *testing.T) {
 		assert.Empty(t, failing, name)
 		assert.NotContains(t, summary.Patterns, "after-the-load", name)
 	}
+}
+
+func TestASeedThatHasFailedGetsItsOtherRunsIfTheHuntKeepsGoing(t *testing.T) {
+	const name = "forgetful"
+	pool, runs := newPool(t, 1), map[bool]int{}
+	for _, keepGoing := range []bool{false, true} {
+		c := &campaign.Config{Pool: pool, KeepGoing: keepGoing}
+		run, err := private.Of(c).RunSeed(c, reporters[name].scenario(name), worker.Request{Scenario: name, Seed: scenarios.Seed{Root: 6}})
+		require.NoError(t, err)
+		assert.Equal(t, "lost-last-writes", run.Pattern, "the first failure stands for the seed")
+		runs[keepGoing] = run.Runs
+	}
+	assert.Greater(t, runs[true], runs[false])
 }
 
 func TestAFindingOfAFurtherRunCountsAsAccepted(t *testing.T) {

@@ -22,8 +22,8 @@ import (
 // judgedRun is a run of a seed.
 type judgedRun struct {
 	worker.Answer
-	Plan    *scenarios.Plan `json:"plan,omitempty"` // nil if the worker has drawn it from the seed
-	pattern string          // whose own run it is
+	Plan    *scenarios.Plan `json:"plan,omitempty"`    // nil if the worker has drawn it from the seed
+	Pattern string          `json:"pattern,omitempty"` // whose own run it is
 }
 
 // seedResult is what a hunt counts of a seed. One run stands for it: the one with a finding to report, or else the first.
@@ -36,6 +36,8 @@ type seedResult struct {
 	Ledger []recorded.Entry  `json:"ledger,omitempty"`
 	Doubts []history.Warning `json:"doubts,omitempty"`
 	Shared []sharedRun       `json:"shared,omitempty"`
+	// Later are the runs that have failed after the one that stands for the seed: see goesOn.
+	Later []judgedRun `json:"later,omitempty"`
 	// First is set if a further run stands for the seed. A strategy learns from the run that it has asked for.
 	First *worker.Answer `json:"first,omitempty"`
 }
@@ -47,6 +49,14 @@ func (c *Config) decides(run judgedRun, isFirst bool) bool {
 	}
 	reported := func(f outcome.Finding) bool { return c.reports(run.Outcome.Scenario, f) && !c.looksPast(f) }
 	return slices.ContainsFunc(run.Outcome.Findings(), reported) && (isFirst || run.untested() == nil)
+}
+
+// goesOn reports whether a seed gets its other runs although this one has decided it. A mistake that fails most first runs would
+// otherwise hide those that only a pattern's own run finds.
+func (c *Config) goesOn(s *scenarios.Scenario, run judgedRun) bool {
+	findings := run.Outcome.Findings()
+	isWanted := c.KeepGoing && c.Wanted == "" && len(c.Expected[s.Name]) == 0 && slices.ContainsFunc(findings, isOwnBug)
+	return isWanted && s.HasGuests() && !expensive(s, run.Plan) && run.untested() == nil && !slices.ContainsFunc(findings, needsWatchdog)
 }
 
 // reports says whether the hunt reports a finding of a scenario, and does not only count it.
@@ -88,6 +98,20 @@ func (c *Config) merge(runs []judgedRun) seedResult {
 	return r
 }
 
+// addLater counts a run that was made after the seed was decided.
+func (c *Config) addLater(r *seedResult, run judgedRun) {
+	r.Further, r.Outcome.WallNS, r.CPU = r.Further+1, r.Outcome.WallNS+run.Outcome.WallNS, r.CPU+run.CPU
+	r.addLedger(run)
+	if w := run.untested(); w != nil {
+		r.Outcome.Warn(*w)
+		return
+	}
+	r.addFindings(run.Outcome)
+	if c.reportsAny(run.Outcome) {
+		r.Later = append(r.Later, run)
+	}
+}
+
 func (r *seedResult) addLedger(other judgedRun) {
 	for _, e := range judge.Entries(other.Outcome) {
 		if other.untested() != nil {
@@ -127,8 +151,8 @@ func addTotals(out, further *outcome.Outcome) {
 func (run judgedRun) untested() *history.Warning {
 	o := run.Outcome
 	hung := slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool { return f.Rule == "worker-hung" })
-	what := "the run of the pattern " + cmp.Or(run.pattern, "calm")
-	w := &history.Warning{Kind: "run-undecided", Subject: run.pattern, Remedy: "the seed's other runs count, but what that pattern looks for was not tested"}
+	what := "the run of the pattern " + cmp.Or(run.Pattern, "calm")
+	w := &history.Warning{Kind: "run-undecided", Subject: run.Pattern, Remedy: "the seed's other runs count, but what that pattern looks for was not tested"}
 	switch {
 	case hung && run.Plan != nil && time.Duration(run.Plan.Duration) > time.Minute: // a worker's patience is sized for runs of seconds
 		w.Kind, w.Subject, w.Remedy = "long-outage-untested", "", "let the program wait between its retries"

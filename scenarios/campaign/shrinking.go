@@ -149,7 +149,7 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 	finding, shown := out.Find(s.signature)
 	shown = shown && (finding.Signature == s.signature || finding.Signature == s.finestSignature()) && !s.lacksPeer(c, finding)
 	shown = shown && !s.gainsCause(finding) && showsAll(out, s.keeps) && !s.losesWrites(out) && !s.movesAssertion(finding)
-	shown = shown && !s.changesBlame(s.request(c), out)
+	shown = shown && !s.changesBlame(s.request(c), out) && !s.slides(out, finding)
 	if shown {
 		s.best = out
 		s.smallest.Store(c)

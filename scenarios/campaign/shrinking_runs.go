@@ -36,7 +36,7 @@ func (s *shrinking) isControl(c *scenarios.Plan) bool {
 }
 
 func (s *shrinking) request(c *scenarios.Plan) worker.Request {
-	q := worker.Request{Scenario: s.found.Scenario.Name, Plan: c.JSON()}
+	q := worker.Request{Scenario: s.found.Scenario.Name, Plan: c.JSON(), HistoryOfFailure: len(s.unlike) > 0}
 	if realProcesses(s.found.Scenario) {
 		q.HistoryOfFailure, q.Shared = true, sharedTime(s.smallest.Load(), c)
 		if s.ofClients && len(c.Faults) == 1 { // most guesses are the run without faults until theirs begins

@@ -35,6 +35,7 @@ type Triager struct {
 	first   *outcome.Outcome // likewise, but of any plan; a replay need not agree with it
 	replays *replayMemo
 	keeps   []string       // the signatures that a shrunk plan must show too
+	unlike  []traits       // the variants from which its failure must differ
 	clues   *clues.Run     // of the plan that is triaged; may be nil
 	budget  *effort.Budget // if set, it limits shrinking too, which then leaves out the costly passes
 
@@ -47,7 +48,11 @@ func expensive(s *scenarios.Scenario, p *scenarios.Plan) bool {
 }
 
 // triage shrinks a finding and confirms the result, unless time has run out or each run would take seconds.
-func (h *hunt) triage(ctx context.Context, seen Found) (f Found, err error) {
+func (h *hunt) triage(ctx context.Context, seen Found) (Found, error) {
+	return h.triageWith(ctx, seen, func(*Triager) {})
+}
+
+func (h *hunt) triageWith(ctx context.Context, seen Found, adjust func(*Triager)) (f Found, err error) {
 	if seen.Plan == nil {
 		if seen.Plan, err = h.draw(seen.Scenario, seen.Seed); err != nil {
 			return f, err
@@ -60,7 +65,9 @@ func (h *hunt) triage(ctx context.Context, seen Found) (f Found, err error) {
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) || costly(seen.Finding) || interrupted(ctx, seen.Scenario) {
 		return seen, nil
 	}
-	f, err = h.triager(seen).Triage(ctx, seen.Scenario, seen.Plan, seen.Finding.Signature)
+	t := h.triager(seen)
+	adjust(&t)
+	f, err = t.Triage(ctx, seen.Scenario, seen.Plan, seen.Finding.Signature)
 	if stopped(err) {
 		return seen, nil
 	}

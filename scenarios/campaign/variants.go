@@ -21,16 +21,19 @@ const maxVariants = 4
 
 // variantEffort limits the search for the variants of one signature.
 type variantEffort struct {
-	samples int // failing seeds that are replayed for their place
-	shrinks int // of those with a new place; shrinking often leads back to a known one
+	samples int // first runs of seeds that are replayed for their traits
+	shrinks int // of the most novel samples
 }
 
 func effortForVariants(f Found) variantEffort {
 	if expensive(f.Scenario, f.Plan) {
 		return variantEffort{samples: 5, shrinks: 2}
 	}
-	return variantEffort{samples: 40, shrinks: 6}
+	return variantEffort{samples: 20, shrinks: 4}
 }
+
+// variantRuns limits the shrinking of a sample, which often leads back to a known place. A test's own limit replaces it.
+const variantRuns = 30
 
 // isOwnBug is false after a lost reply, whose signature names the place already.
 func isOwnBug(f outcome.Finding) bool {
@@ -40,14 +43,6 @@ func isOwnBug(f outcome.Finding) bool {
 // mayHaveVariants is false in a shard, whose findings must not depend on which seeds it has.
 func (h *hunt) mayHaveVariants(f Found) bool {
 	return isOwnBug(f.Finding) && f.Plan != nil && f.Scenario.HasGuests() && h.Shard.Of == 0 && h.Wanted == "" && h.unexpected(f)
-}
-
-// sample keeps a further failure with a known signature.
-func (h *hunt) sample(f Found) {
-	key := keyOf(f.Finding)
-	if h.KeepGoing && h.mayHaveVariants(f) && len(h.samples[key]) < effortForVariants(f).samples {
-		h.samples[key] = append(h.samples[key], f)
-	}
 }
 
 // place is where a report tells its reader to look first. The zero value is unknown.
@@ -97,37 +92,44 @@ func (h *hunt) locate(f *Found) place {
 	return placeOf(*f)
 }
 
-// shrinkSample is triage with a budget of its own.
-func (h *hunt) shrinkSample(ctx context.Context, f Found) (Found, error) {
+// shrinkSample is triage with a budget of its own. If most seeds fail, so do most candidates, whatever the sample's own cause.
+// They must then keep what tells it from the variants that are shown.
+func (h *hunt) shrinkSample(ctx context.Context, s sample, shown []traits) (Found, error) {
 	if h.ShrinkByCost {
-		private.Of(&f).Budget = effort.After(1, effort.Of(f.Outcome))
+		private.Of(&s.Found).Budget = effort.After(1, effort.Of(s.Outcome))
 	}
-	return h.triage(ctx, f)
+	return h.triageWith(ctx, s.Found, func(t *Triager) {
+		if h.ShrinkByCost {
+			t.Runs = min(t.Runs, variantRuns)
+		}
+		if 2*h.summary.Failing[s.Finding.Signature] > h.summary.Runs && s.differs(shown) {
+			t.unlike = shown
+		}
+	})
 }
 
 // variantsOf returns the samples of a triaged finding that have other places, each shrunk and confirmed.
 func (h *hunt) variantsOf(ctx context.Context, first Found) (variants []Found, err error) {
-	samples := h.samples[keyOf(first.Finding)]
-	delete(h.samples, keyOf(first.Finding))
-	if len(samples) == 0 || placeOf(first) == (place{}) {
+	if !h.KeepGoing || !h.mayHaveVariants(first) || placeOf(first) == (place{}) {
 		return nil, nil
 	}
-	shown, tried := []place{{}, placeOf(first)}, []place(nil)
-	for _, f := range samples {
-		if ctx.Err() != nil || len(variants) == maxVariants-1 || len(tried) == effortForVariants(f).shrinks {
+	shown, v := []traits{traitsOf(first.Outcome, first.Finding)}, h.variants
+	v.listed = append(v.listed, shown[0])
+	samples := v.take(ctx, keyOf(first.Finding))
+	for range effortForVariants(first).shrinks {
+		i := mostNovel(samples, slices.Concat(v.listed, v.tried))
+		if i < 0 || ctx.Err() != nil || len(shown) == maxVariants {
 			break
 		}
-		at := h.locate(&f)
-		if slices.Contains(shown, at) || slices.Contains(tried, at) {
-			continue
-		}
-		tried = append(tried, at)
-		if f, err = h.shrinkSample(ctx, f); err != nil {
+		f, err := h.shrinkSample(ctx, samples[i], shown)
+		if err != nil {
 			return variants, err
 		}
-		if at = placeOf(f); f.Reproduced > 0 && !slices.Contains(shown, at) {
-			f.Notes = append(slices.Clip(f.Notes), fmt.Sprintf("Variant %d of this signature: it points at %s, so it may be another bug.", len(variants)+2, at.calls))
-			shown, variants = append(shown, at), append(variants, f)
+		t := traitsOf(f.Outcome, f.Finding)
+		v.tried = append(v.tried, samples[i].traits, t)
+		if f.Reproduced > 0 && t.beyond(v.listed).place != (place{}) {
+			f.Notes = append(slices.Clip(f.Notes), fmt.Sprintf("Variant %d of this signature: it points at %s, so it may be another bug.", len(variants)+2, t.place.calls))
+			shown, v.listed, variants = append(shown, t), append(v.listed, t), append(variants, f)
 		}
 	}
 	return variants, nil
