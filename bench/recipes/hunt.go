@@ -46,13 +46,13 @@ func (h *hunter) find(m coord.Mistake) (*finding, error) {
 }
 
 // hunt runs a test in an empty directory, so that it has no saved plans but those that it finds.
-func (h *hunter) hunt(m coord.Mistake, first, last int) (*finding, error) {
+func (h *hunter) hunt(m coord.Mistake, first, last int, flags ...string) (*finding, error) {
 	dir, err := os.MkdirTemp("", "recipes")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	flags := []string{fmt.Sprintf("-zoobreak.seeds=%d..%d", first, last), "-zoobreak.workers=1"} // more would run seeds ahead, in vain
+	flags = append(flags, fmt.Sprintf("-zoobreak.seeds=%d..%d", first, last), "-zoobreak.workers=1") // more would run seeds ahead, in vain
 	if !h.shrinks {
 		flags = append(flags, "-zoobreak.shrink=0")
 	}

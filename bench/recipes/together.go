@@ -40,8 +40,9 @@ func measureTogether(columns []*hunter, mistakes []coord.Mistake, n int) error {
 	for _, h := range columns {
 		fmt.Print("| mistakes | found alone | entries | shown |\n|---|---|---|---|\n")
 		var findable, listed, shown int
+		isFound := map[coord.Mistake]bool{}
 		for _, c := range drawCombinations(mistakes, h.name, n) {
-			alone, err := h.foundAlone(c)
+			alone, err := h.foundAlone(c, isFound)
 			if err != nil {
 				return err
 			}
@@ -58,14 +59,18 @@ func measureTogether(columns []*hunter, mistakes []coord.Mistake, n int) error {
 	return nil
 }
 
-func (h hunter) foundAlone(c combination) (found []coord.Mistake, err error) {
-	h.shrinks, h.keep = false, ""
+// foundAlone hunts those mistakes that isFound does not have yet.
+func (h *hunter) foundAlone(c combination, isFound map[coord.Mistake]bool) (found []coord.Mistake, _ error) {
+	plain := hunter{binary: h.binary, name: h.name}
 	for _, m := range c {
-		f, err := h.hunt(m, 1, h.seeds)
-		if err != nil {
-			return nil, err
+		if _, known := isFound[m]; !known {
+			f, err := plain.hunt(m, 1, h.seeds, "-zoobreak.no-neighbors")
+			if err != nil {
+				return nil, err
+			}
+			isFound[m] = f != nil
 		}
-		if f != nil {
+		if isFound[m] {
 			found = append(found, m)
 		}
 	}
