@@ -16,6 +16,7 @@ var unraced = map[string]string{
 	"internal/testkit/browser":               "is raced in the tests of reports/ui, which use it",
 	"internal/zookeeper/conformance/overtcp": "its test runs the register example on net/tcp, which is raced",
 	"bench/recipes/coord":                    "it is the input of a benchmark",
+	"bench/recipes":                          "it runs one command at a time",
 	"bench/recipes/services":                 "it is the input of a benchmark",
 	"bench/reported":                         "it starts no goroutine",
 	"bench/snapshots":                        "it has no tests, and its two goroutines wait for commands",
