@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -46,6 +47,7 @@ func (s *Scenario) describe(system *patterns.System, p *Plan) *patterns.System {
 	system.Gate, system.Usual, system.Settle = s.gate(), s.Duration, s.Settle
 	system.UsesZooKeeper, system.Writer = s.aimsAtRequests(p), len(s.GuestChecks.Writes) > 0
 	system.Thorough = private.Of(s).Thorough
+	system.PausesClients = private.Of(s).Settings.Has(settings.Pauses) && !p.GuestServers
 	system.LostReplies = s.losesReplies()
 	system.Threads = private.Of(s).Threads
 	if system.Threads || system.Thorough {

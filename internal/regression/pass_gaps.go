@@ -35,7 +35,7 @@ func (r *Result) gaps() (lines []string) {
 		lines = append(lines, "Not tested: what production can do over minutes; "+r.Advice.Thorough+".")
 	}
 	if fired, all, _ := caveats.Count(s.Aimed); 0 < fired && fired < all {
-		lines = append(lines, fmt.Sprintf("Not tested: %d of %d aimed faults; run more seeds.", all-fired, all))
+		lines = append(lines, fmt.Sprintf("Not tested: %d of %d aimed faults; more seeds may reach them.", all-fired, all))
 	}
 	if !r.Verbose {
 		lines = lines[:min(len(lines), 1)]

@@ -16,6 +16,7 @@ type Observation struct {
 
 	Conditions bool         `json:"conditions,omitempty"` // the test states what must come to hold
 	Deadlines  bool         `json:"deadlines,omitempty"`  // it states how long something may take
+	Holders    bool         `json:"holders,omitempty"`    // a program has declared a lock or leadership
 	Exits      []clock.Span `json:"exits,omitempty"`      // when programs ended by themselves
 	// LongestLimit is that of the deadlines which hold during faults, or 0.
 	LongestLimit clock.Span `json:"longest_limit,omitempty"`

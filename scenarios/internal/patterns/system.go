@@ -37,6 +37,7 @@ type System struct {
 
 	Defaults       bool  // the user has not chosen the kinds of faults
 	Thorough       bool  // the user has asked for all that production can do
+	PausesClients  bool  // the user has asked for pauses
 	CrashAtStartup []int // the servers that may crash during their first start
 	HealsQuorum    bool  // only a quorum of the servers is healed
 

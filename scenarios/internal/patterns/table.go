@@ -110,6 +110,7 @@ var table = []section{
 		silentReply,
 		frozenServer,
 		outlastedLimit,
+		pausedHolder,
 	}},
 }
 

@@ -37,7 +37,7 @@ func testSystem(name string, cluster bool) *System {
 
 func withRequests(s *System) *System {
 	key := rng.New(1)
-	s.Thorough = true
+	s.Thorough, s.PausesClients = true, true
 	s.SetStory(slices.Concat(Pauses(s.Menu)(key), Kills(s.Menu, true)(key), Clocks(s.Menu, true)(key)))
 	if s.Serves {
 		s.Menu.Kinds = slices.Concat(s.Menu.Kinds, optInKinds)

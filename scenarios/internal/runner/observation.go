@@ -45,6 +45,7 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 	o := patterns.Observation{
 		Complete: log.End.Complete(), Failed: len(out.Findings()) > 0,
 		Conditions: declared.HasProperty(out.Recipes, recorded.Eventually),
+		Holders:    out.Recipes != nil && out.Recipes.Acquisitions+out.Recipes.Terms > 0,
 		// Attempts, like deadlines, are judged only while no fault is felt.
 		Deadlines: declared.HasProperty(out.Recipes, recorded.Within) || declared.HasProperty(out.Recipes, recorded.Attempt),
 	}
