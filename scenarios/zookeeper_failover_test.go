@@ -7,6 +7,7 @@ import (
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -52,5 +53,17 @@ func TestALockMustBeGrantedWhileAMinorityIsAway(t *testing.T) {
 	} {
 		out := runEdited(t, takesTurns(3, 10*time.Second), judged, faults...)
 		require.Equal(t, outcome.Pass, out.Verdict, "%v: %+v", faults, out.Findings())
+	}
+}
+
+// A hunt lengthens the plan for such an absence, which gives programs time to back off after it.
+func TestALockMustBeGrantedDuringAnAbsenceThatLengthensThePlan(t *testing.T) {
+	for known, verdict := range map[int]outcome.Verdict{1: outcome.Fail, 3: outcome.Pass} {
+		s := takesTurns(known, time.Second)
+		s.Duration = 10 * time.Second
+		out := runEdited(t, s, func(p *scenarios.Plan) {
+			p.AwaitProgress, p.JudgeFailover, p.FollowSessions, p.Duration = true, true, true, clock.Span(125*time.Second)
+		}, "at 2s for 2m0s kill server 1")
+		require.Equal(t, verdict, out.Verdict, "%d servers: %+v", known, out.Findings())
 	}
 }

@@ -150,7 +150,7 @@ type Rules struct {
 	UnnamedStalls        bool // the signature of a missed deadline or an unprocessed item does not say whether later ones are done
 	OnlyLongCutsExcuse   bool // a program may give up only in the pattern long-cut, and not at a late fault or in another long outage
 	UnjudgedEndings      bool // a client's exit after SIGTERM, a test's further failures, and the failure of a test that is then killed are no facts
-	FixedPropertyTimes   bool // the setting settle gives the properties of real processes no more time
+	FixedPropertyTimes   bool // the setting settle gives the properties of real processes no more time, and an absent minority adds a back-off to each recovery
 	FewerLogLevels       bool // the line that a signature quotes is chosen without the levels of nginx, pino, .NET and others
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage
 	EarlyExitsAreBugs    bool // a server that exits at its start because a dependency is down has crashed like any other

@@ -33,12 +33,17 @@ func calmPeriods(log *history.Log, end *history.Fact) (calm periods) {
 	all := disturbances(log, end)
 	slices.SortFunc(all, func(a, b period) int { return cmp.Compare(a.from, b.from) })
 	var from clock.Instant
+	returned := endOfLongestAbsence(log, w)
 	for _, d := range all {
 		if d.from > from {
 			calm = append(calm, period{from, d.from})
 		}
+		recovery := w.Recovery
+		if d.to < returned { // a client backs off only for as long as it has been kept from the quorum
+			recovery = min(recovery, w.Quorum.Recovery+2*d.length())
+		}
 		// A system that never recovers must not stop the clocks for ever.
-		from = max(from, min(d.to, w.Since.Add(w.Converge)).Add(w.Recovery))
+		from = max(from, min(d.to, w.Since.Add(w.Converge)).Add(recovery))
 	}
 	return append(calm, period{from, clock.Never})
 }

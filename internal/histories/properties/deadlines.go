@@ -170,8 +170,12 @@ func (d *deadline) missed(log *history.Log, counted period, end *history.Fact) o
 	if d.owner != nil {
 		f.Quote = "What a program has stated to be due during faults happens within its limit."
 	} else if counted != d.open(end.At) {
+		recovery := end.Guest.Wait.Recovery
+		if counted.from < endOfLongestAbsence(log, end.Guest.Wait) {
+			recovery = end.Guest.Wait.Quorum.Recovery
+		}
 		f.Detail = fmt.Sprintf("Its clock ran from %s to %s. It stops for each fault, and for %s of recovery.\n",
-			counted.from, counted.to, end.Guest.Wait.Recovery)
+			counted.from, counted.to, recovery)
 		if q := end.Guest.Wait.Quorum; q != nil {
 			f.Detail += fmt.Sprintf("While only a minority of the servers is away, it starts again when clients have had %s to leave each.\n", q.FailOver)
 		}

@@ -91,6 +91,26 @@ func (a *absences) withoutQuorum(p period) period {
 	return period{p.from, back.Add(a.failOver(period{back + 1, back + 1}))}
 }
 
+// endOfLongestAbsence returns when the longest fault ends, if that only keeps a minority away, and has lengthened the recovery
+// time. Otherwise it returns 0. With that recovery time, no clock would run before the servers are back.
+func endOfLongestAbsence(log *history.Log, w *recorded.Wait) (end clock.Instant) {
+	if w.Quorum == nil || w.Quorum.Recovery == 0 {
+		return 0
+	}
+	var longest time.Duration
+	for _, f := range held.Of(log).Faults() {
+		p, away := period{f.On.At, min(f.End(), w.Since)}, serversRemovedBy(f)
+		if p.length() <= longest {
+			continue
+		}
+		longest, end = p.length(), 0
+		if len(away) > 0 && len(away) <= w.Quorum.Tolerates && slices.Max(away) <= w.Quorum.Servers {
+			end = p.to
+		}
+	}
+	return end
+}
+
 // IsLongAbsence reports whether a fault has by now kept servers away for longer than programs have to converge.
 func IsLongAbsence(s history.FaultSpan, w recorded.Wait) bool {
 	return len(serversRemovedBy(held.Fault{FaultSpan: s})) > 0 && min(s.End(), w.Since).Sub(s.On.At) > w.Converge

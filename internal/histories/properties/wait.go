@@ -17,8 +17,13 @@ import (
 // Recovery can take two sessions: a client needs up to one to give up a dead connection, and a new leader gives an abandoned
 // session its whole timeout again. A condition must hold for that long too, or a node that is about to expire could satisfy it.
 func NewWait(now clock.Instant, session, converge, settle time.Duration) recorded.Wait {
-	usual := max(2*session+held.ElectionTime, held.LeastRecovery)
+	usual := UsualRecovery(session)
 	return recorded.Wait{Since: now, Converge: converge, Stay: usual, Recovery: cmp.Or(settle, usual)}
+}
+
+// UsualRecovery is the recovery time of a test that has set none.
+func UsualRecovery(session time.Duration) time.Duration {
+	return max(2*session+held.ElectionTime, held.LeastRecovery)
 }
 
 // NeedsWait reports whether the programs must run on after the faults, and have not done so yet. A first statement after

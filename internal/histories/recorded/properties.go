@@ -50,6 +50,8 @@ type Quorum struct {
 	Servers   int           `json:"servers"`   // the ensemble is the first so many
 	Tolerates int           `json:"tolerates"` // how many of them may be away
 	FailOver  time.Duration `json:"fail_over"` // which a client may spend on each of those, before it tries another
+	// Recovery, if set, is that of the Wait without the time for backing off. Nobody backs off while a quorum answers.
+	Recovery time.Duration `json:"recovery,omitempty"`
 }
 
 // Property says how much one run or many have tested a property.

@@ -45,7 +45,7 @@ func (j *judge) describeAttempt(e *entry, end *history.Fact) {
 			last = &s
 		}
 	}
-	const recovery = "Its last fault ended at %s, and it %s its service again by %s. Calls that began until %s could fail; the setting settle changes that.\n"
+	const recovery = "The fault that excuses most ended at %s, and it %s its service again by %s. Calls that began until %s could fail; the setting settle changes that.\n"
 	switch {
 	case last == nil:
 		e.Detail = "No fault had reached this process or its servers.\n"

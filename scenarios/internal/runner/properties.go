@@ -42,6 +42,9 @@ func (w *world) newWait() recorded.Wait {
 	wait.SparesEndings = !w.plan.Rules.EndingsAreJudged
 	if q := w.scenario.Quorum; q != nil {
 		wait.Quorum = &recorded.Quorum{Servers: q.Servers, Tolerates: q.Tolerates, FailOver: w.session()}
+		if checks, backoff := w.scenario.GuestChecks, w.scenario.Backoff; backoff > 0 && !w.plan.Rules.FixedPropertyTimes {
+			wait.Quorum.Recovery = max(properties.UsualRecovery(w.session()), checks.Converge-2*backoff, checks.LeastRecovery)
+		}
 	}
 	return wait
 }
@@ -52,6 +55,9 @@ func (w *world) judgeFailover() {
 		return
 	}
 	wait := w.newWait()
+	if wait.Quorum.Recovery > 0 { // with the back-off for the absence itself, no absence would be long enough
+		wait.Converge, wait.Recovery = wait.Converge-2*w.scenario.Backoff, wait.Quorum.Recovery
+	}
 	if slices.ContainsFunc(w.log.FaultSpans(), func(s history.FaultSpan) bool { return properties.IsLongAbsence(s, wait) }) {
 		w.log.Fact(history.Fact{Kind: factkind.FailoverJudged, At: w.now(), Guest: &history.Guest{Wait: &wait}})
 	}
