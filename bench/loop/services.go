@@ -56,7 +56,7 @@ func newInvoicesProject(c, before *checkout) (*javaProject, error) {
 	return p, cmp.Or(err, p.compile("classes", sources...))
 }
 
-// passShards installs the checkout's plugin into a new virtual environment, whose bytecode the run without faults completes.
+// passShards installs the checkout's plugin into a new virtual environment.
 func passShards(c *checkout) (sample, error) {
 	dir, err := c.prepare(zoobreak)
 	if err != nil {
@@ -66,8 +66,8 @@ func passShards(c *checkout) (sample, error) {
 		return sample{}, err
 	}
 	plugin := filepath.Join(c.source, "cmd", "zoobreak", "packages", "python")
-	pytest := slices.Concat(offline, []string{".venv/bin/pytest"})
-	inProject := command{dir: dir, env: []string{"ZOOBREAK_WORKERS=1"}}
+	pytest := slices.Concat(offline, []string{".venv/bin/pytest", "--zoobreak-workers=1"})
+	inProject := command{dir: dir}
 	for _, step := range [][]string{
 		{"python3", "-m", "venv", ".venv"},
 		{".venv/bin/pip", "install", "pytest==8.4.2", "kazoo==2.10.0"},
