@@ -1561,7 +1561,16 @@ public final class Zoobreak {
             return bytes.toByteArray();
         }
 
-        static String text(String word) { return new String(bytes(word), UTF_8); }
+        static String text(String word) { return isPlain(word) ? word : new String(bytes(word), UTF_8); }
+
+        private static boolean isPlain(String word) {
+            for (int i = 0; i < word.length(); i++) {
+                if (word.charAt(i) == '%' || word.charAt(i) > '~') {
+                    return false;
+                }
+            }
+            return true;
+        }
     }
 
     /** The command zoobreak: the one that the option binary names, else the one in this library's jar, else the one on PATH. */

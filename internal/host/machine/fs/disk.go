@@ -174,7 +174,7 @@ func (d *Disk) eachFile(visit func(path string, file *node)) { d.top.eachFile(""
 
 func (n *node) eachFile(at string, visit func(path string, file *node)) {
 	at = cmp.Or(n.label, at)
-	var names []string // few, although a runtime has looked up thousands
+	var names []string                   // few, although a runtime has looked up thousands
 	for name, child := range n.entries { //tidy:order-free sorted below
 		if child.hasOwnContent() {
 			names = append(names, name)
