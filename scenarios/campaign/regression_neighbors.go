@@ -39,6 +39,13 @@ func (g *regression) search(ctx context.Context, c *checked, lost []string) (set
 		if out == nil {
 			return trial, err
 		}
+		if g.underStrict(trial.Result) != neighbors.Failed { // the name of an accepted defect may hide a failure
+			out, err = confirmDefects(g.runFresh, worker.Request{Scenario: g.request.Scenario, Plan: p.Compact()}, out, g.Accepted)
+			if err != nil {
+				return trial, err
+			}
+			trial.Result = g.resultOf(out)
+		}
 		if g.underStrict(trial.Result) != neighbors.Failed {
 			seen.add(out, g.Accepted)
 			return trial, nil

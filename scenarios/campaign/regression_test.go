@@ -34,6 +34,8 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 	own, crash := outcome.Finding{Rule: "lost", Signature: "lost: a write"}, outcome.Finding{Rule: "crash", Signature: "crash: exit"}
 	effect, reworded := own, own
 	reworded.Signature = "lost: an update"
+	lookalike := reworded
+	lookalike.Defect = "kazoo/double-create" // which no call site confirms
 	effect.Follows.Rule = crash.Rule
 	pass, vacuous, unfired := run(outcome.Pass, 1), run(outcome.Vacuous, 1), run(outcome.Vacuous, 0)
 	fail, other := run(outcome.Fail, 1, own), run(outcome.Fail, 1, crash, effect)
@@ -70,6 +72,7 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 		"weak evidence":       {pass, pass, func(g *regression) { g.Hunt = "go test" }, Fixed, "is unknown; a hunt shows more: go test"},
 		"exact plan only":     {pass, fail, func(g *regression) { g.When = neighbors.Never }, Fixed, "no neighbor was run"},
 		"accepted":            {pass, fail, func(g *regression) { g.Accepted = []string{"lost"} }, Expected, "lost"},
+		"like a defect":       {pass, run(outcome.Fail, 1, lookalike), func(g *regression) { g.Accepted = []string{lookalike.Defect} }, Fails, "1 of 1 now"},
 		"only if reused":      {pass, fail, func(g *regression) { g.runFresh = always(pass) }, Fixed, "0 of 20 now"},
 		"once in tier A":      {pass, fail, func(g *regression) { g.runFresh = always(tierA) }, Fails, "1 of 1 now"},
 	} {
