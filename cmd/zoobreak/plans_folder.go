@@ -178,6 +178,10 @@ func (f *plansFlags) update(c *cobra.Command, t *regression.Test, l *keptLine, r
 	if isFinding || !f.refresh && !slices.Contains(f.added, l.File) {
 		return nil
 	}
+	if _, shown := found.Outcome.Find(r.Signature); f.refresh && l.Drifted && r.Signature != "" && !shown {
+		l.Says += "; the plan is not replaced, because another signature may be another bug"
+		return nil
+	}
 	l.Refreshed = f.refresh && l.Drifted
 	if l.Refreshed {
 		found.Original = cmp.Or(r.Neighbors.Unshrunk(), found.Plan)
