@@ -113,6 +113,7 @@ type Rules struct {
 
 	// The ready workloads.
 	CloseErrorsIgnored   bool // a storage engine whose Close has failed is opened again in the same process
+	CasErrorsAreRefusals bool // an HTTP reply with an error in place of the field matched counts as a failed comparison
 	ShortFinalRead       bool // missing values count as lost after half of settle, and each empty poll interrupts a drain
 	ShortRedelivery      bool // the wait for a queue's missing values ends once it has cost as much as the run before it
 	AwaitsOverwritten    bool // a log's final read waits for late entries even if another append has taken the offset of one

@@ -106,6 +106,7 @@ func For(engine int) Rules {
 		LaxStatements:       until(9),
 		EndingsAreJudged:    until(10),
 
+		CasErrorsAreRefusals: until(11),
 		CloseErrorsIgnored:   until(7),
 		ShortFinalRead:       until(6),
 		ShortRedelivery:      until(8),

@@ -23,6 +23,8 @@ type Run struct {
 	Lax bool
 	// Strict is the engine rule DoubtedStatusesFail.
 	Strict bool
+	// CasErrorsAreRefusals is the engine rule of that name.
+	CasErrorsAreRefusals bool
 
 	hasMatched  bool                   // a compare-and-set has succeeded
 	acceptances map[string]*acceptance // by the name of the call

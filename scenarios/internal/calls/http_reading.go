@@ -91,7 +91,11 @@ func (r *reading) read(a *attempt, text []byte) {
 		a.fail(a.replyError())
 	case r.matched.given():
 		matched, _ := r.matched.find(body, a.variables)
-		a.compared(matched.only())
+		if matched.only().kind == null && !r.problem.given() && hasUsualError(body) && !a.run.CasErrorsAreRefusals {
+			a.fail(a.replyError()) // the error explains the missing field, so the write may have happened
+		} else {
+			a.compared(matched.only())
+		}
 	case hasResult(a.name()):
 		reply, err := r.readResult(a.run.kind, body, a.variables)
 		if errors.Is(err, errCorrupt) && message.Match(text) {

@@ -114,6 +114,16 @@ func TestAMissingFieldIsAMismatchOnceTheFieldIsKnown(t *testing.T) {
 	assert.Equal(t, 1, w.connections)
 }
 
+func TestAnErrorInPlaceOfTheComparisonLeavesItUnknown(t *testing.T) {
+	timeout := ok(`{"error": "timeout"}`)
+	w, cas := httpWorld(t, "register cas", calls.HTTP{Matched: "ok"}, ok(`{"ok": true}`), ok(`{"ok": false}`), timeout, timeout)
+	assert.Equal(t, "ok -", w.call(cas))
+	assert.Regexp(t, "^failed", w.call(cas))
+	assert.Regexp(t, "^unknown", w.call(cas))
+	w.run.CasErrorsAreRefusals = true
+	assert.Regexp(t, "^failed", w.call(cas))
+}
+
 func TestAWriteFollowsOnlyARedirectThatAsksForIt(t *testing.T) {
 	for _, c := range []struct {
 		call     string

@@ -30,6 +30,7 @@ type world struct {
 	t       *testing.T
 	kernel  *kernel.Kernel
 	host    calls.Host
+	run     *calls.Run
 	servers []*server
 
 	script      []string
@@ -63,8 +64,8 @@ func newWorld(t *testing.T, set *calls.Set, script ...string) *world {
 		Address: own.Name(), Instance: 2, Sockets: func() *socket.Stack { return stack }, CPU: cpu.New(w.kernel, own.Name()),
 		Names: socket.Names{Groups: socket.RoleGroups(map[string][]string{"db": addresses}), Faults: &socket.NameFaults{}},
 	}
-	run := &calls.Run{Set: set, Kernel: w.kernel, StoppedSince: func(clock.Instant) bool { return w.stopped }}
-	w.Client = run.NewClient(w.host)
+	w.run = &calls.Run{Set: set, Kernel: w.kernel, StoppedSince: func(clock.Instant) bool { return w.stopped }}
+	w.Client = w.run.NewClient(w.host)
 	return w
 }
 

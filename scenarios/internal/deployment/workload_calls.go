@@ -15,6 +15,7 @@ func (d *Deployment) newSender(g *trap.Guest, c trap.Config, instance int) *call
 	if d.workload.senders == nil {
 		d.workload.senders = &calls.Run{Set: d.workload.run.BuiltIn, Kernel: d.sim.Kernel, StoppedSince: d.serverStoppedSince}
 		d.workload.senders.Lax, d.workload.senders.Strict = d.plan.Rules.LaxCallsAndCompose, d.plan.Rules.DoubtedStatusesFail
+		d.workload.senders.CasErrorsAreRefusals = d.plan.Rules.CasErrorsAreRefusals
 		d.warnOfMisfit()
 	}
 	host := calls.Host{Address: c.Machine.Host.Name(), Instance: instance, Sockets: g.Sockets, Names: c.Machine.Sockets.Names, CPU: c.CPU}
