@@ -18,6 +18,14 @@ func (s *Scenario) newView(p *Plan) *view.View {
 
 const outdatedCache history.WarningKind = "outdated-cache"
 
+func cacheWarning(cache, detail string) history.Warning {
+	return history.Warning{
+		Kind: outdatedCache, Subject: cache,
+		Message: cache + " may contain a time of this machine, and files look older in a run, so a program may take it for up to date" + detail,
+		Remedy:  "if it is a cache, delete or rebuild it",
+	}
+}
+
 // runWithEitherTimes is Run for real processes. A build needs the user's files to be older than the simulated clock, and a cache
 // that has noted a real time needs their real times. So a run that has read such a cache passes only if it also does with those.
 func runWithEitherTimes(s *Scenario, p *Plan, o Options, v *view.View) (out *outcome.Outcome, clean bool) {
@@ -26,11 +34,7 @@ func runWithEitherTimes(s *Scenario, p *Plan, o Options, v *view.View) (out *out
 		cache, isWhole := v.OutdatedCache(), o.Until == 0 && o.Look == nil && !o.EraseData
 		repeat = cache != "" && isWhole && len(out.Findings()) == 0
 		if cache != "" && len(out.Findings()) > 0 {
-			out.Warnings = append(out.Warnings, history.Warning{
-				Kind: outdatedCache, Subject: cache,
-				Message: cache + " may contain a time of this machine, and files look older in a run, so a program may take it for up to date",
-				Remedy:  "if it is a cache, delete or rebuild it",
-			})
+			out.Warn(cacheWarning(cache, ""))
 		}
 		if !repeat {
 			o.judged(out)
@@ -55,14 +59,23 @@ func runLater(s *Scenario, p *Plan, o Options, seen *view.View, passed *outcome.
 		later.Checkout = seen.Later(p.startDate(), realTimes)
 		return run(s.forPlan(&later), &later, o, s.prepareArchives(&later), s.forPlan(&later).newView(&later))
 	}
+	return recheckPass(passed, seen.OutdatedCache(), with)
+}
+
+// recheckPass returns the run that counts. A pass that the repeat neither confirms nor refutes stands, with a warning.
+func recheckPass(passed *outcome.Outcome, cache string, with func(realTimes bool) (*outcome.Outcome, bool)) (out *outcome.Outcome, clean bool) {
 	if out, clean = with(true); len(out.Findings()) == 0 {
+		if passed.Verdict == outcome.Pass && (out.Verdict != outcome.Pass || out.Setup != nil) {
+			passed.Warn(cacheWarning(cache, "; a repeat with real times was inconclusive"))
+		}
 		return passed, clean
 	}
 	if !clean {
 		return out, false
 	}
 	control, clean := with(false)
-	if len(control.Findings()) > 0 {
+	if len(control.Findings()) > 0 { // even with another signature, the date may cause both failures
+		passed.Warn(cacheWarning(cache, "; a repeat with real times violates "+out.Findings()[0].Rule+", but its later date alone also causes a failure"))
 		return passed, clean
 	}
 	return out, clean
