@@ -21,6 +21,7 @@ type ledger struct {
 	standing []*history.Fact // the declarations in force, oldest first
 	states   []state         // each true state so far
 	existed  map[content]bool
+	replaced map[*history.Fact]*history.Fact // for a view, the different one that was in force before it
 }
 
 // state is the true tree from an instant on.
@@ -43,7 +44,7 @@ type mismatch struct {
 }
 
 func newLedger(l *held.Index) *ledger {
-	d := &ledger{Index: l, truth: newTruth(), states: []state{{}}, existed: map[content]bool{}}
+	d := &ledger{Index: l, truth: newTruth(), states: []state{{}}, existed: map[content]bool{}, replaced: map[*history.Fact]*history.Fact{}}
 	for i := range l.Facts {
 		// A guest server may report a change after a client has seen it, so its reports count from the start.
 		if f := &l.Facts[i]; f.Kind == history.NodeChanged && f.Server == 0 {
@@ -114,6 +115,7 @@ func (d *ledger) declare(f *history.Fact) bool {
 	case i < 0:
 		d.standing = append(d.standing, f)
 	case isView(f) && !sameView(d.standing[i].Guest, f.Guest):
+		d.replaced[f] = d.standing[i]
 		d.standing = append(slices.Delete(d.standing, i, i+1), f)
 	}
 	return true
@@ -134,9 +136,9 @@ func (d *ledger) check(f *history.Fact, t *tree) *mismatch {
 	return d.checkLeader(f, t)
 }
 
-// checkSince returns a mismatch only if the declaration is older than an instant, and has been false ever since.
+// checkSince returns a mismatch only if the declaration has been false ever since an instant, and is older than that or cycles.
 func (d *ledger) checkSince(f *history.Fact, since clock.Instant) (m *mismatch) {
-	if f.At > since {
+	if f.At > since && !d.cycles(f, since) {
 		return nil
 	}
 	for _, s := range slices.Backward(d.states) {
@@ -152,6 +154,33 @@ func (d *ledger) checkSince(f *history.Fact, since clock.Instant) (m *mismatch) 
 		return m
 	}
 	return nil
+}
+
+// cycles reports whether a view has only moved between false values since an instant, while its node has not changed. It must
+// have come back to its value more often than the node has: a program that works off a backlog of changes is only slow.
+func (d *ledger) cycles(view *history.Fact, since clock.Instant) bool {
+	if view.Kind != history.DeclaredData || d.truth.gaps {
+		return false
+	}
+	now, shown, written := d.truth.now(), 0, 0
+	for v := view; ; v = d.replaced[v] {
+		if v == nil || d.check(v, now) == nil {
+			return false
+		}
+		if v.At <= since {
+			break
+		}
+		if sameView(v.Guest, view.Guest) {
+			shown++
+		}
+	}
+	recent := now.lastChange(func(f *history.Fact) bool {
+		if concerns(f, view) && sameView(f.Guest, view.Guest) {
+			written++
+		}
+		return concerns(f, view) && f.At > since
+	})
+	return recent == nil && shown > max(written, 1)
 }
 
 // DeclarationsHold reports whether all declarations are true at the end of a history.

@@ -64,6 +64,25 @@ func TestAViewMayLagANodeThatStillChanges(t *testing.T) {
 	s.finds(t)
 }
 
+func TestAViewThatCyclesThroughStaleValues(t *testing.T) {
+	play := func(written, shown string) *script {
+		s := begin()
+		for _, value := range written {
+			s.change("/c", 0, string(value))
+		}
+		s.view("a")
+		s.heal().at(end - time.Second)
+		for _, value := range shown {
+			s.view(string(value))
+		}
+		s.settle()
+		return s
+	}
+	play("abc", "baba").finds(t, "view-converges: stale data")
+	play("ababac", "baba").finds(t) // a backlog
+	play("abc", "bacba").finds(t)   // it was true in between
+}
+
 func TestViewOfChildren(t *testing.T) {
 	s := begin()
 	s.change("/c/a", 0, "")
