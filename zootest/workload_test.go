@@ -347,6 +347,16 @@ func TestAServerThatDeclaresAsAClientGetsAWarning(t *testing.T) {
 	require.Contains(t, out.Warnings[0].Message, "is a server, so its declarations of leadership")
 }
 
+func TestACompareAndSetThatNeverSucceedsGetsAWarning(t *testing.T) {
+	register := workloadsOf(dialStore)[0].workload.(zootest.Register[database])
+	require.Empty(t, quietRun(storeCluster(register, false).Scenario(), scenarios.Options{}).Warnings)
+	register.CompareAndSet = func(context.Context, database, string, string, string) (bool, error) { return false, nil }
+	out := quietRun(storeCluster(register, false).Scenario(), scenarios.Options{})
+	require.Equal(t, outcome.Pass, out.Verdict)
+	require.Len(t, out.Warnings, 1)
+	require.Equal(t, "CompareAndSet", out.Warnings[0].Subject)
+}
+
 func TestAReplicaThatDiffersIsAFindingOnlyWithAllChecks(t *testing.T) {
 	c := storeCluster(laggingAt([]int{3}, time.Hour), false)
 	c.Servers[0].Count = 3

@@ -138,7 +138,7 @@ var weaknesses = []Row{
 	},
 	{
 		"command-always-fails", Weakens, "Command never succeeds",
-		"A command in a client's script always fails, so what depends on it is not tested.",
+		"A client's command or call always fails, so what depends on it is not tested.",
 		"Check its arguments and its host in a run without faults.",
 	},
 	{
@@ -255,6 +255,11 @@ var weaknesses = []Row{
 		"readiness-unchecked", Weakens, "Recovery not checked",
 		"A server did not have to be ready again after the faults.",
 		"Write a readiness check that succeeds whenever the server works.",
+	},
+	{
+		"replica-unreadable", Weakens, "Replica not compared",
+		"A server's answer cannot be read, so its content was not compared with that of the others.",
+		"Read the answer. If it is a refusal, make the call report an error.",
 	},
 	{
 		RunUndecided, Weakens, "Runs without a verdict",

@@ -6,11 +6,15 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 )
 
 // commandAlwaysFails is the kind of warning about a client whose script survives a command that can never work.
 const commandAlwaysFails history.WarningKind = "command-always-fails"
+
+// enoughFailures is how often something must fail before it gets that warning.
+const enoughFailures = 5
 
 // warnOfFailingCommands names each command of a client that uses the network, and has never succeeded in any client.
 // Its failures must begin before the first fault, because faults alone can cause any number of them.
@@ -18,7 +22,6 @@ func (d *Deployment) warnOfFailingCommands() {
 	if d.sim.Kernel.Stopped() || d.claims.run.Kind != "" { // a ready workload has its own check that calls succeed
 		return
 	}
-	const enoughFailures = 5
 	firstFault := clock.Never
 	if faults := d.log.FaultSpans(); len(faults) > 0 {
 		firstFault = faults[0].On.At
@@ -38,4 +41,31 @@ func (d *Deployment) warnOfFailingCommands() {
 			Remedy:  "check its arguments and its host; zoobreak run --no-faults shows its output",
 		})
 	}
+}
+
+// failingSwaps returns that warning for the CompareAndSet of a workload in Go. One that never works keeps every register
+// linearizable. The run is not undecided, as it is with a scenario file, because that could fail the test of a correct store.
+func failingSwaps(log *history.Log) []history.Warning {
+	var failed []*history.Op
+	swap := workload.Call{Name: workload.CompareAndSet}.Op().Kind
+	for i := range log.Ops {
+		switch op := &log.Ops[i]; {
+		case op.Kind != swap || op.Status == history.Pending:
+		case op.Status == history.OK:
+			return nil
+		default:
+			failed = append(failed, op)
+		}
+	}
+	if len(failed) < enoughFailures {
+		return nil
+	}
+	if faults := log.FaultSpans(); len(faults) > 0 && failed[0].ReturnAt >= faults[0].On.At {
+		return nil
+	}
+	return []history.Warning{{
+		Kind: commandAlwaysFails, Subject: "CompareAndSet",
+		Message: "the workload's CompareAndSet never succeeds, not even before any fault, so it is not tested",
+		Remedy:  "check that it writes the value and returns true if the key holds the old value",
+	}}
 }

@@ -75,7 +75,7 @@ func (d *Deployment) newWorkload() *driver.Run {
 		run.Hosts = append(run.Hosts, hosts[role]...)
 	}
 	run.Server = func(host string) int { return numbers[host] }
-	run.FaultMayExplain = d.faultMayExplain
+	run.FaultMayExplain, run.Warn = d.faultMayExplain, d.world.Warn
 	run.Misuse = func(process, cause, remedy string) {
 		d.setupFailed(&history.SetupError{Kind: history.BadAnswer, Process: process, Cause: cause, Notes: []string{remedy}}, driver.Role)
 	}

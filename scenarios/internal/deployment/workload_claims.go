@@ -195,7 +195,7 @@ func (d *Deployment) warnOfOddOutput(losses workload.Losses) {
 	}
 }
 
-// WarnOfLikelyMistakes looks at the calls only if the run has failed, because that decodes every read. The warnings go into the
+// WarnOfLikelyMistakes looks at the values only if the run has failed, because that decodes every read. The warnings go into the
 // history too, so that a saved one gives the same outcome.
 func (d *Deployment) WarnOfLikelyMistakes(log *history.Log, out *outcome.Outcome) {
 	var all []history.Warning
@@ -204,6 +204,9 @@ func (d *Deployment) WarnOfLikelyMistakes(log *history.Log, out *outcome.Outcome
 		if program := d.workloadProgram(); program.HasCommands() || program.HasBuiltInCalls() {
 			all = append(all, workload.UnmatchedSwaps(log.Ops, program.Output, program.HasBuiltInCalls())...)
 		}
+	}
+	if d.claims.run.CompareAndSet && d.workloadProgram() == nil {
+		all = append(all, failingSwaps(log)...)
 	}
 	if d.scenario.Kinds.HasRealProcesses() {
 		all = append(all, runchecks.UnsharedLocks(log, out.Findings())...)

@@ -47,6 +47,9 @@ func (s *session) unreadable(r calls.Result) {
 	case afterFault && r.Corrupt:
 		s.finish(answer{reply: r.Reply, server: r.Server})
 	case afterFault || s.isExtra(p.Call) || s.awaitsStart:
+		if !afterFault { // which has its own warning
+			s.warnIfLeftOut(p.Call, r.Err)
+		}
 		s.finish(answer{err: fmt.Errorf("%w; the reply is %s", r.Err, r.Excerpt), server: r.Server})
 	default:
 		s.cancel()

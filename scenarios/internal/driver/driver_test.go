@@ -125,6 +125,7 @@ type world struct {
 	answer           func(exchange) string
 	requests, starts int
 	misuse           string
+	warning          history.Warning
 }
 
 func (w *world) newProcess(client int, o operator) *process {
@@ -140,6 +141,7 @@ func play(t *testing.T, kind workload.Workload, answer func(exchange) string) *w
 	w.State = &workload.State{Base: driver.DefaultOptions().ValueBase}
 	w.Server = func(host string) int { return slices.Index(w.Hosts, host) + 1 }
 	w.Misuse = func(_, cause, remedy string) { w.misuse = cause + ": " + remedy }
+	w.Warn = func(x history.Warning) { w.warning = x }
 	worker := w.newProcess(3, nil)
 	w.store = &store{registers: map[string]string{}, done: func(job string) {
 		worker.Record(record.Instant{Op: history.Op{Kind: history.Operation, Name: "done", Args: history.JSON(`"` + job + `"`)}})
@@ -357,6 +359,7 @@ func TestServersMustComeToAgree(t *testing.T) {
 			broken, undecided := w.verdict(t)
 			assert.Equal(t, want, broken, "%v: %s", kind, answer)
 			assert.Empty(t, w.misuse)
+			assert.Equal(t, answer == "ok LOADING", w.warning.Subject == "db2", answer)
 			assert.NotContains(t, undecided, "unknown")
 		}
 		broken, _ := play(t, kind, func(x exchange) string {

@@ -28,6 +28,7 @@ type Run struct {
 	// FaultMayExplain reports whether a fault has preceded the unreadable reply to a built-in call. If so, it has a run without
 	// faults check the file.
 	FaultMayExplain func(call, problem, remedy string) bool
+	Warn            func(history.Warning)
 	State           *workload.State
 
 	requests int
@@ -178,6 +179,7 @@ func (s *session) Hears(line string, isError bool) bool {
 	}
 	switch {
 	case err != nil && s.isExtra(p.Call):
+		s.warnIfLeftOut(p.Call, err)
 		s.finish(answer{err: err})
 	case err != nil:
 		s.cancel()
@@ -203,6 +205,20 @@ func (s *session) printed(p *pendingCall, line string) string {
 // is only a failure.
 func (s *session) isExtra(c workload.Call) bool {
 	return c.AtReplica() || s.Kind == workload.Set && c.Name == workload.Read && !c.Final
+}
+
+// replicaUnreadable is the kind of warning about a server that answers, and still cannot be compared with the others.
+const replicaUnreadable history.WarningKind = "replica-unreadable"
+
+// warnIfLeftOut is for a call whose answer cannot be read.
+func (s *session) warnIfLeftOut(c workload.Call, why error) {
+	if c.AtReplica() {
+		s.Warn(history.Warning{
+			Kind: replicaUnreadable, Subject: c.Replica.Host,
+			Message: fmt.Sprintf("%s was left out of a comparison of replicas, because its answer cannot be read: %.300s", c.Replica.Host, why),
+			Remedy:  "if that is how the server refuses a read, make the call report an error",
+		})
+	}
 }
 
 func (s *session) read(p *pendingCall, line string) (answer, bool, error) {
