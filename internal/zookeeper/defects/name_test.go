@@ -107,6 +107,14 @@ func TestAnItemThatTheConsumerGotIsTheUsersLoss(t *testing.T) {
 	require.Empty(t, nameIn(log, f))
 }
 
+func TestAnItemThatWasReadUnderAReusedPathIsTheUsersLoss(t *testing.T) {
+	log, f := recordedRun(t, "curator-queue-reused-path")
+	read := slices.IndexFunc(log.Ops, func(op history.Op) bool { return op.Name == "getData" && matches(curatorItem, op.Path) })
+	deleted := slices.IndexFunc(log.Ops, func(op history.Op) bool { return held.IsDelete(&op) && op.Status == history.OK })
+	log.Ops[read].Return = log.Ops[deleted].Call - 1
+	require.Empty(t, nameIn(log, f))
+}
+
 func TestAClientThatTriesAgainWasClosedByItsUser(t *testing.T) {
 	for _, line := range []string{"Cannot resolve zk1: [Errno -3]", "Failed connecting to Zookeeper within the connection retry policy."} {
 		log, f := recordedRun(t, "kazoo-failed-lookup")

@@ -29,6 +29,8 @@ func lostItem(names *regexp.Regexp) func(*symptom) *history.Op {
 		for i := range s.Ops {
 			switch op := &s.Ops[i]; {
 			case !held.IsDelete(op) || op.Path != s.item || op.Call < s.put || op.Call > s.by:
+			case op.Status == history.OK && s.isMeantForEarlierItem(op):
+				return op
 			case op.Status == history.OK:
 				return nil
 			case op.Status == history.Unknown:
@@ -37,6 +39,15 @@ func lostItem(names *regexp.Regexp) func(*symptom) *history.Op {
 		}
 		return lost
 	}
+}
+
+// isMeantForEarlierItem reports whether a delete repeats one that lost its reply, and the consumer has read only an earlier item
+// with the same path. The numbers start again when an empty container is removed.
+func (s *symptom) isMeantForEarlierItem(repeated *history.Op) bool {
+	earlier := s.Requests(repeated.Client, 0, repeated.Call)
+	last := held.Last(earlier, func(op *history.Op) bool { return op.Path == s.item })
+	read := held.Last(earlier, func(op *history.Op) bool { return op.Path == s.item && op.Name == wire.OpGetData.String() })
+	return read != nil && read.Status == history.OK && read.Return < s.put && held.IsDelete(last) && last.Status == history.Unknown
 }
 
 // unknownClaim recognizes an item under a lock whose create lost its reply, and whose owner has not read the item.

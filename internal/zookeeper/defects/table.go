@@ -27,7 +27,7 @@ var (
 const (
 	twoNodes   = "After a lost reply it creates a second node. The first stays, and blocks all waiters until the session ends."
 	oldSession = "If the session is replaced during the call, it grants the lock on the old session's node, so two clients can hold it."
-	itemIsLost = "If the reply to its delete is lost, the queue drops the item without an error."
+	itemIsLost = "If the reply to its delete is lost, the queue drops an item without an error."
 	ownClaim   = "If a reply is lost, the queue takes its own lock on an item for another consumer's. The item waits until the session ends."
 )
 
