@@ -100,7 +100,7 @@ var offline = []string{"unshare", "--map-root-user", "--net", "sh", "-c", `ip li
 // anyExit accepts every exit code, which the sample then has.
 const anyExit = -1
 
-// run returns the processor time and the memory of a process and its children.
+// run returns the processor time and the memory of a process and all its descendants.
 func (c command) run(args ...string) (sample, error) {
 	cmd := exec.Command(args[0], args[1:]...)
 	cmd.Dir = c.dir
@@ -114,7 +114,8 @@ func (c command) run(args ...string) (sample, error) {
 	if c.exit != anyExit && state.ExitCode() != c.exit {
 		return sample{}, fmt.Errorf("%s: %v, not %d\n%s", strings.Join(args, " "), state, c.exit, output)
 	}
-	return sample{CPU: (state.UserTime() + state.SystemTime()).Seconds(), Memory: memory, Exit: state.ExitCode(), output: output}, nil
+	cpu := state.UserTime() + state.SystemTime() + awaitOrphans()
+	return sample{CPU: cpu.Seconds(), Memory: memory, Exit: state.ExitCode(), output: output}, nil
 }
 
 // hunt runs a process that must report one finding, and also returns the directory of that.

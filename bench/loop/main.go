@@ -43,6 +43,9 @@ type comparison struct {
 }
 
 func run() error {
+	if err := adoptOrphans(); err != nil {
+		return err
+	}
 	scratch, err := os.MkdirTemp("", "loop")
 	if err != nil {
 		return err
