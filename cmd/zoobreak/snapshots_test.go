@@ -303,6 +303,17 @@ func TestACheckpointThatChangesARunTurnsSnapshotsOff(t *testing.T) {
 	assert.Equal(t, 1, r.code, "a new process shows the finding too")
 }
 
+func TestASingleSeedSharesItsStartUpIfItHasSeveralRuns(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	_, zoobreak := programsIn(t, map[string]string{"w.sh": `echo "zoobreak: reachable start"; sleep 1000`})
+	const restored = `snapshots: [1-9]\d* runs? skipped the start-up`
+	assert.Regexp(t, restored, zoobreak("hunt", "-v", "--workers", "1", "--seeds", "1..1", "--", "sh", "w.sh").out)
+	assert.NotRegexp(t, restored, zoobreak("hunt", "-v", "--no-faults", "--seeds", "1..1", "--", "sh", "w.sh").out)
+}
+
 func TestAHuntSaysWhyItHasNoSnapshots(t *testing.T) {
 	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {

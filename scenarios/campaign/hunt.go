@@ -80,8 +80,8 @@ func (c Config) Runs() uint64 {
 	return seeds * uint64(len(c.Scenarios))
 }
 
-// singleRun reports whether the hunt has one seed of one scenario. A snapshot and its audit would then only cost time.
-func (c Config) singleRun() bool { return c.For == 0 && c.Strategy == "" && c.Runs() == 1 }
+// singleSeed reports whether the hunt has one seed of one scenario.
+func (c Config) singleSeed() bool { return c.For == 0 && c.Strategy == "" && c.Runs() == 1 }
 
 func (c Config) names() (all []string) {
 	for _, s := range c.Scenarios {
@@ -257,7 +257,8 @@ func (h *hunt) jobsOfSeeds(yield func(job) bool) {
 func (h *hunt) job(s *scenarios.Scenario, seed scenarios.Seed) job {
 	j := job{scenario: s, seed: seed, request: h.request(s, seed)}
 	if realProcesses(s) {
-		j.request.HistoryOfFailure, j.request.Fresh = true, h.singleRun()
+		j.request.HistoryOfFailure = true
+		j.request.Fresh = h.singleSeed() && !h.runner.observesFirst(j) // a snapshot and its audit take two start-ups
 		j.outline = s.Draw(seed.Root)
 	}
 	return j

@@ -98,6 +98,12 @@ func (r *seeds) begin(j job) *plannedSeed {
 	return x
 }
 
+// observesFirst reports whether a seed begins with an observing run, and so has several runs.
+func (r *seeds) observesFirst(j job) bool {
+	t, ok := r.begin(j).planner.Next()
+	return ok && t.Purpose != planner.Search
+}
+
 // next returns the next run to judge, after it has made the observing runs that this aims by.
 func (x *plannedSeed) next() (planner.Try, bool) {
 	for {
