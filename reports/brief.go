@@ -38,7 +38,7 @@ func Brief(w io.Writer, f Finding) error {
 	b.WriteString(indented(detail, 2) + f.Transactions(2))
 	rows := t.brief(f, room, briefWords-len(strings.Fields(b.String())))
 	writeSteps(&b, f, rows)
-	b.WriteString(indented(t.libraryCalls(f, rows, briefLibraryCalls), 2))
+	b.WriteString(indented(t.libraryCalls(f, rows, briefLibraryCalls, t.briefLeadsWay(f)), 2))
 
 	var end strings.Builder // has signatures and commands, which must stay as they are
 	for _, line := range aftermath.Lines(f.Finding, f.Outcome) {

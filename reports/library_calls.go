@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
 
 // How many ways through libraries a report lists.
@@ -16,8 +17,9 @@ const (
 )
 
 // libraryCalls says through which frames of libraries the requests of some steps were sent. The user's line is often the same
-// for all of them, such as the start of a recipe. Each way is listed once, for the step that matters most.
-func (t timeline) libraryCalls(f Finding, shown []row, most int) string {
+// for all of them, such as the start of a recipe. Each way is listed once, for the step that matters most, unless
+// it is among those that the report has told already.
+func (t timeline) libraryCalls(f Finding, shown []row, most int, told ...[]recorded.Line) string {
 	if !f.hasSites() {
 		return ""
 	}
@@ -29,11 +31,24 @@ func (t timeline) libraryCalls(f Finding, shown []row, most int) string {
 		}
 		calls, how := t.events[i].libraryCalls(f.Outcome.History.Annotations)
 		listed := func(way []recorded.Line) bool { return slices.EqualFunc(way, calls, sameFunction) }
-		if len(calls) > 0 && len(ways) < most && !slices.ContainsFunc(ways, listed) {
+		if len(calls) > 0 && len(ways) < most && !slices.ContainsFunc(slices.Concat(told, ways), listed) {
 			ways, lines[i] = append(ways, calls), fmt.Sprintf("Step %d %s %s.\n", i+1, how, callsText(calls))
 		}
 	}
 	return strings.Join(lines, "")
+}
+
+// briefLeadsWay returns the frames of a library that briefLead shows, or nil.
+func (t timeline) briefLeadsWay(f Finding) []recorded.Line {
+	if !t.blames || !f.hasSites() || f.defectLines() != "" {
+		return nil
+	}
+	a := f.Outcome.History.Annotations
+	first := slices.IndexFunc(t.cause.Leads, func(l cause.Lead) bool { return len(culpritCalls(a, l)) > 0 })
+	if first < 0 || t.cause.Leads[first].Request == nil {
+		return nil
+	}
+	return tellingCalls(a.LibraryOf(t.cause.Leads[first].Request.Call))
 }
 
 // libraryCalls returns the frames that sent a request, or that called the listener which made a declaration.

@@ -34,6 +34,17 @@ func TestEachWayThroughALibraryIsListedOnce(t *testing.T) {
 	assert.Equal(t, 1, strings.Count(text, ") was sent by"), text)
 }
 
+func TestTheWayOfTheFirstLeadIsNotRepeatedForItsStep(t *testing.T) {
+	s := connectedProgram()
+	s.send(s.stack("claim", 11), recorded.Part{Name: "create", Path: "/leader", Ephemeral: true})(history.Unknown)
+	s.notes.Stacks = append(s.notes.Stacks, []recorded.Line{{File: "Latch.java", Number: 50, Function: "Latch.reset"}})
+	s.notes.Sites[len(s.notes.Sites)-1].Library = recorded.StackID(len(s.notes.Stacks))
+	text, _ := s.brief(t, s.stall())
+	assert.Contains(t, text, "It was sent by Latch.java:50")
+	assert.Contains(t, text, "sends create /leader")
+	assert.Equal(t, 1, strings.Count(text, "was sent by"), text)
+}
+
 func TestOnlyDeepFramesWithoutSourceCountAsThoseOfAJar(t *testing.T) {
 	own := []recorded.Line{{File: "Retry.java"}, {File: "Client.java"}, {File: "Ledgers.java"}, {File: "LedgersTest.java"}}
 	a := &recorded.Annotations{Sources: []recorded.Excerpt{{Around: own[0]}, {Around: own[1]}, {Around: own[2]}, {Around: own[3], Text: []string{"delete();"}}}}
