@@ -72,6 +72,20 @@ func TestAccessesCompleteInOrderOverTheNetwork(t *testing.T) {
 	require.EqualValues(t, 5, read.Value)
 }
 
+func TestARestartTakesNoNumberOfAnUnfinishedCall(t *testing.T) {
+	w := newWorld()
+	begin := func() *record.Call {
+		c := &record.Call{Op: history.Op{Kind: history.Operation, Process: record.AnyProcess}}
+		w.r.Do(c)
+		return c
+	}
+	unknown, pending := begin(), begin()
+	w.r.Do(record.Return{Call: unknown, Status: history.Unknown})
+	w.r.Kill()
+	w.r = w.r.Next()
+	require.NotContains(t, []int{unknown.Op.Process, pending.Op.Process}, begin().Op.Process)
+}
+
 func TestKillLeavesAnAcquisitionPendingAndCloseCompletesTasks(t *testing.T) {
 	w := newWorld()
 	w.submit(record.Acquiring{Lock: "/l"})

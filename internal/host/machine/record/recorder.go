@@ -3,6 +3,7 @@ package record
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
@@ -81,6 +82,7 @@ func newIncarnation(c Config, n int) *Recorder {
 func (r *Recorder) Next() *Recorder {
 	next := newIncarnation(r.cfg, r.incarnation+1)
 	next.tasks.holds, next.lock.name, next.client.lastID = r.tasks.holds, r.lock.name, r.client.lastID
+	next.assigned = slices.Clone(r.assigned) // calls of unknown outcome keep their numbers
 	return next
 }
 
