@@ -31,7 +31,10 @@ func hunt(t *testing.T, program func(*zootest.Process, *Client), options ...zoot
 	test := func(t *testing.T) {
 		zootest.Hunt(t, zootest.World{}, func(p *zootest.Process) {
 			c, err := Connect(p.Servers(), fmt.Sprint("c", p.Index()), p.Dial, p, mistake)
-			require.NoError(t, err)
+			for err != nil { // DNS can fail too
+				time.Sleep(retryPause)
+				c, err = Connect(p.Servers(), fmt.Sprint("c", p.Index()), p.Dial, p, mistake)
+			}
 			defer c.Close()
 			program(p, c)
 		}, options...)

@@ -118,8 +118,18 @@ func (t *ticket) blocker(line []string, place int) string {
 
 func isWriter(name string) bool { return strings.HasPrefix(name, writeMode) }
 
+// watchNode uses getData, which leaves no watch on a node that is gone. The naive locks use exists, which does.
+func (t *ticket) watchNode(node string) (exists bool, watch <-chan zk.Event, err error) {
+	if t.mistake != (Mistake{}) {
+		exists, _, watch, err = t.conn.ExistsW(node)
+		return exists, watch, err
+	}
+	_, _, watch, err = t.conn.GetW(node)
+	return err == nil, watch, ignore(err, zk.ErrNoNode)
+}
+
 func (t *ticket) awaitDeletion(ctx context.Context, node string) error {
-	exists, _, watch, err := t.conn.ExistsW(node)
+	exists, watch, err := t.watchNode(node)
 	if err != nil {
 		return err
 	}
