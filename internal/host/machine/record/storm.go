@@ -52,6 +52,10 @@ type streak struct {
 	first, latest clock.Instant // the beginnings of those rounds
 }
 
+func (s *streak) restart(at clock.Instant) {
+	*s = streak{shape: s.shape, lines: 1, first: at, latest: at}
+}
+
 // watchForStorm examines lines only once they have come for as long as a storm lasts. Most programs pause before that, and
 // finding the level and the shape of each line would take a seventh of their runs.
 func (r *Recorder) watchForStorm(line string, at clock.Instant) {
@@ -82,6 +86,10 @@ func (r *Recorder) countError(line string, at clock.Instant) {
 	if s == nil {
 		return
 	}
+	if r.onlyAnswers(message, s) {
+		s.restart(at)
+		return
+	}
 	r.storms.warned = true
 	lasted := at.Sub(s.first)
 	noted := private.Of(r.cfg.Log)
@@ -91,6 +99,17 @@ func (r *Recorder) countError(line string, at clock.Instant) {
 			r.cfg.Name, float64(s.lines-1)/lasted.Seconds(), s.first, at, message),
 		Remedy: "if it is retrying, let it back off: wait longer after each failure",
 	})
+}
+
+// onlyAnswers reports whether a server logs an error because it gives it to its callers. They set the pace, and it retries nothing.
+func (r *Recorder) onlyAnswers(message string, s *streak) bool {
+	answers := 0
+	for i := range r.cfg.Log.Ops {
+		if op := &r.cfg.Log.Ops[i]; op.Client > 0 && op.ReturnAt >= s.first && strings.Contains(op.Error, message) {
+			answers++
+		}
+	}
+	return !r.IsClient() && message != "" && 2*answers >= s.rounds
 }
 
 // isError reports whether a line states an error. The frames of a stack, and its heading in Python, say nothing about which.
@@ -128,6 +147,6 @@ func (all *storms) add(shape string, at clock.Instant) *streak {
 	case float64(s.rounds) >= stormRate*lasted.Seconds():
 		return s
 	}
-	*s = streak{shape: shape, lines: 1, first: at, latest: at} // a slow beginning must not hide a later storm
+	s.restart(at) // a slow beginning must not hide a later storm
 	return nil
 }

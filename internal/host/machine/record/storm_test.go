@@ -33,3 +33,19 @@ func TestARetryStorm(t *testing.T) {
 	require.Empty(t, repeat(fast, 2*time.Second, refused), "a burst")
 	require.Empty(t, repeat(fast, long, "job %d is done", "INFO job %d has 0 errors"))
 }
+
+func TestAServerThatRefusesItsCallersIsNotRetrying(t *testing.T) {
+	warnings := func(process int, answer string) []history.Warning {
+		log := &history.Log{}
+		r := &Recorder{cfg: Config{Log: log, Client: process}}
+		for at := clock.Instant(0); at < clock.Instant(10*time.Second); at = at.Add(25 * time.Millisecond) {
+			r.watchForStorm("FATAL: still starting up", at)
+			log.Ops = append(log.Ops, history.Op{Client: 1, ReturnAt: at, Error: answer})
+		}
+		return private.Of(log).Warnings
+	}
+	const refusal = "connection failed: FATAL: still starting up"
+	require.Empty(t, warnings(history.ServerAsClient(1), refusal))
+	require.Len(t, warnings(history.ServerAsClient(1), "timeout"), 1)
+	require.Len(t, warnings(1, refusal), 1, "the caller itself retries")
+}
