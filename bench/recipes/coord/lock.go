@@ -118,9 +118,9 @@ func (t *ticket) blocker(line []string, place int) string {
 
 func isWriter(name string) bool { return strings.HasPrefix(name, writeMode) }
 
-// watchNode uses getData, which leaves no watch on a node that is gone. The naive locks use exists, which does.
+// watchNode uses getData, which leaves no watch on a node that is gone. A lock that waits for such a node needs exists.
 func (t *ticket) watchNode(node string) (exists bool, watch <-chan zk.Event, err error) {
-	if t.mistake != (Mistake{}) {
+	if t.mistake == lockAwaitsMissingNode {
 		exists, _, watch, err = t.conn.ExistsW(node)
 		return exists, watch, err
 	}
