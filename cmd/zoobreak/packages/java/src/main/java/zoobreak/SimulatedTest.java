@@ -46,6 +46,7 @@ final class SimulatedTest {
         test.watchForExit(client);
         keepCrashesOfThreadsVisible();
         Concatenations.prepare();
+        System.gc(); // otherwise each copy of the snapshot would move all that the start has allocated
 
         if (test.handover.isPlainTest()) {
             test.callDirectly(arguments[1], client);
