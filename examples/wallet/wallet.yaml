@@ -6,8 +6,10 @@ roles:
       set -e
       /usr/lib/postgresql/15/bin/initdb -D /simdisk/data -U postgres -A trust --locale=C --wal-segsize=1 --no-sync >/dev/null
       echo 'host all all all trust' >> /simdisk/data/pg_hba.conf
-    # The timeout frees the row locks of a web server that has lost power.
-    command: /usr/lib/postgresql/15/bin/postgres -D /simdisk/data -h 0.0.0.0 -k /tmp -c shared_buffers=4MB -c idle_in_transaction_session_timeout=2s
+    # The timeout frees the row locks of a web server that has lost power. A crash can leave a blank PID file.
+    command: >-
+      rm -f /simdisk/data/postmaster.pid;
+      exec /usr/lib/postgresql/15/bin/postgres -D /simdisk/data -h 0.0.0.0 -k /tmp -c shared_buffers=4MB -c idle_in_transaction_session_timeout=2s
     ready: /usr/lib/postgresql/15/bin/pg_isready -h db -U postgres
   - name: migrate
     once: true
