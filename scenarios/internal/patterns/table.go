@@ -101,6 +101,7 @@ var table = []section{
 		expiryInLastRound,
 		afterTheLoad,
 		oneLostReply,
+		lateRetries,
 	}},
 	{"thorough", []*Pattern{
 		aged,
