@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/scenarios"
 )
 
 // persist repeats a call until it returns nil or the tolerated error. It reports false if the program must stop first.
@@ -122,6 +123,27 @@ func TestDeclaredQueues(t *testing.T) {
 		processThenDelete(p, c, item)
 	}
 	require.Equal(t, []string{"item-once"}, rulesBroken(underIn(t, World{}, workQueue(promisesOnce))))
+}
+
+func TestARunWaitsForAConsumerThatConnectsLate(t *testing.T) {
+	run := func(engine int, connectsAt time.Duration) *outcome.Outcome {
+		s := scenario("late consumer", World{Clients: 2}.orDefault(), func(p *Process) {
+			for p.Index() == 2 && p.Running() && p.Elapsed() < connectsAt {
+				time.Sleep(time.Second)
+			}
+			workQueue(processThenDelete)(p)
+		})
+		p := s.Draw(1)
+		p.Faults, p.Engine = nil, engine
+		out, _ := scenarios.Run(s, p, scenarios.Options{})
+		return out
+	}
+	late := run(scenarios.Engine, 16*time.Second)
+	require.Equal(t, outcome.Pass, late.Verdict)
+	require.Greater(t, late.Recipes.Processed, 9)
+	require.Empty(t, late.Warnings)
+	require.NotEmpty(t, run(scenarios.Engine, time.Hour).Warnings, "no consumer ever comes")
+	require.Zero(t, run(11, 16*time.Second).Recipes.Processed, "a stored plan keeps its run")
 }
 
 func TestOnlyAStaleEffectLosesAnUpdate(t *testing.T) {

@@ -133,6 +133,7 @@ func For(engine int) Rules {
 		OnlyLongCutsExcuse:   until(10),
 		UnjudgedEndings:      until(11),
 		FixedPropertyTimes:   until(11),
+		NoWaitForConsumers:   until(11),
 		FewerLogLevels:       until(7),
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),

@@ -2,9 +2,11 @@ package runner
 
 import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
 )
 
 // flowStep is the least time between two looks at the history. Most runs need one such step.
@@ -19,7 +21,7 @@ func (w *world) awaitFlows() error {
 	start, patience := w.now(), w.stallTime()
 	for {
 		waited := w.now().Sub(start)
-		if waited >= 2*patience || !w.undecided(patience) {
+		if waited >= 2*patience || !w.undecided(patience) && !w.awaitsConsumer(start) {
 			break
 		}
 		if err := w.pass(max(flowStep, waited/3)); err != nil {
@@ -30,4 +32,11 @@ func (w *world) awaitFlows() error {
 	w.log.Fact(history.Fact{Kind: factkind.FlowsAwaited, At: w.now(), Guest: &history.Guest{Patience: patience}})
 	w.stopUnneeded(guestchecks.Contenders)
 	return nil
+}
+
+// awaitsConsumer reports whether a consumer may still be recovering from the faults. One that has not connected since its start
+// looks like any other client, so its queue would seem to have no consumer.
+func (w *world) awaitsConsumer(since clock.Instant) bool {
+	recovered := since.Add(properties.UsualRecovery(w.session() + w.scenario.Backoff))
+	return !w.plan.Rules.NoWaitForConsumers && w.now() < recovered && declared.HasUnprocessedItems(w.log, since.Add(flowStep))
 }
