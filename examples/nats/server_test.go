@@ -34,17 +34,25 @@ func servers(syncAlways bool) []zootest.Role {
 	}}}
 }
 
-// reportLeadership lets faults aim at the leader of the stream. NATS does not export the term, so it counts elections won.
+// reportLeadership lets faults aim at the leader of the stream.
 func reportLeadership(p *zootest.Process, s *server.Server) {
 	var led bool
-	for won := uint64(0); p.Running(); time.Sleep(100 * time.Millisecond) {
+	for ; p.Running(); time.Sleep(100 * time.Millisecond) {
 		leads := s.JetStreamIsStreamLeader(server.DEFAULT_GLOBAL_ACCOUNT, stream)
 		if leads && !led {
-			won++
-			p.Leads(won)
+			p.Leads(term(s))
 		} else if led && !leads {
 			p.Follows()
 		}
 		led = leads
 	}
+}
+
+// term returns that of the stream, which is the only Raft group of its account.
+func term(s *server.Server) uint64 {
+	const account = server.DEFAULT_GLOBAL_ACCOUNT
+	for _, group := range (*s.Raftz(&server.RaftzOptions{AccountFilter: account}))[account] {
+		return group.Term
+	}
+	return 0
 }
