@@ -30,4 +30,10 @@ func TestTheWalletExample(t *testing.T) {
 	}
 	r := zoobreak("LANG=C", "run", with("none"), "--seed", "3")
 	assert.Zero(t, r.code, r.out+r.err)
+
+	// The database answers one keepalive probe during a query, and then loses power.
+	plan, err := filepath.Abs("testdata/wallet-dead-database.json")
+	require.NoError(t, err)
+	r = zoobreak("LANG=C", "run", with("none"), "--plan", plan)
+	assert.Zero(t, r.code, r.out+r.err)
 }

@@ -7,7 +7,9 @@ import psycopg2
 from psycopg2.extensions import cursor
 
 BUG = os.getenv("BUG")
-DATABASE = "host=db user=postgres sslmode=disable gssencmode=disable connect_timeout=2 keepalives_idle=1 tcp_user_timeout=2000"
+# By default the second keepalive probe comes 75 s after the first, so a query could wait that long for a dead server.
+TIMEOUTS = "connect_timeout=2 keepalives_idle=1 keepalives_interval=1 tcp_user_timeout=2000"
+DATABASE = "host=db user=postgres sslmode=disable gssencmode=disable " + TIMEOUTS
 
 
 def book(sql: cursor, reference: str, amount: int) -> str:
