@@ -138,13 +138,21 @@ func addTotals(out, further *outcome.Outcome) {
 	out.Orders = races.Sum(races.Sum(nil, out.Orders), further.Orders)
 	out.ThreadPoints = maps.Clone(out.ThreadPoints).Add(further.ThreadPoints)
 	out.Writes = lostreply.Sum(out.Writes, further.Writes)
-	if n := further.Recipes; n != nil {
+	if n := further.Recipes; len(fired) > 0 && completesRecipe(out.Recipes, n) { // a run without faults cannot make up for one with them
+		out.Recipes = declared.Sum(out.Recipes, n)
+	} else if n != nil {
 		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: n.Properties, Excused: n.Excused})
 	}
 	for _, r := range further.Declared { // an assertion may hold only after a long outage
 		out.Declared = out.Declared.Add(outcome.Declared{{Role: r.Role, Server: r.Server, Assertions: r.Assertions}})
 	}
 	out.Warn(further.Warnings...)
+}
+
+// completesRecipe reports whether a further run has completed a recipe that the seed has only begun so far. It must have
+// completed all of its own, or counting it could make a hunt vacuous.
+func completesRecipe(seed, further *recorded.Recipes) bool {
+	return len(declared.Incomplete(further)) == 0 && len(declared.Incomplete(declared.Sum(seed, further))) < len(declared.Incomplete(seed))
 }
 
 // untested returns a warning if a further run has no verdict. That does not take away the verdict of the seed's other runs.

@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -18,4 +20,19 @@ func TestAnAssertionThatHoldsOnlyInAFurtherRunHasHeld(t *testing.T) {
 	var c Config
 	require.Len(t, c.merge([]judgedRun{run(0), run(0)}).Outcome.Declared.NeverHeld(), 1)
 	require.Empty(t, c.merge([]judgedRun{run(0), run(1)}).Outcome.Declared.NeverHeld())
+}
+
+func TestAFurtherRunWithFaultsCanCompleteARecipe(t *testing.T) {
+	run := func(fired int, n recorded.Recipes) judgedRun {
+		out := &outcome.Outcome{Verdict: outcome.Pass, Recipes: &n, Faults: []outcome.FaultCount{{Pattern: "reconnects", Fired: fired}}}
+		return judgedRun{Answer: worker.Answer{Outcome: out}}
+	}
+	incomplete := func(runs ...judgedRun) []string { return declared.Incomplete(new(Config).merge(runs).Outcome.Recipes) }
+	waited, acquired := recorded.Recipes{Attempts: 2}, recorded.Recipes{Attempts: 1, Acquisitions: 1}
+
+	require.Empty(t, incomplete(run(1, waited), run(1, waited), run(1, acquired)))
+	require.Empty(t, incomplete(run(1, recorded.Recipes{Arrivals: 1}), run(1, recorded.Recipes{Arrivals: 2, Passes: 2})))
+	require.Len(t, incomplete(run(1, waited), run(1, waited)), 1)
+	require.Len(t, incomplete(run(1, waited), run(0, acquired)), 1, "the lock works only without faults")
+	require.Empty(t, incomplete(run(1, acquired), run(1, recorded.Recipes{Arrivals: 1})), "a further run makes no hunt vacuous")
 }

@@ -48,7 +48,8 @@ func TestVerdictsInTierA(t *testing.T) {
 
 func TestVerdictsInTierB(t *testing.T) {
 	slowtest.Rebuilds(t)
-	inGo("B", allFaults).check(t, numbers(t, "1..8", 220))
+	const acquiresOnlyInFurtherRuns = "284633057"
+	inGo("B", allFaults).check(t, numbers(t, "1..8,"+acquiresOnlyInFurtherRuns, 220))
 }
 
 func TestVerdictsOfTheCommand(t *testing.T) {
