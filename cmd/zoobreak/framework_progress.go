@@ -12,6 +12,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -70,6 +71,7 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Confi
 			t.progress.announce(why)
 		}
 	}
+	private.Of(&cfg).AfterSeeds = func(step string) { t.progress.set("%s", step) }
 	var announced *outcome.Outcome // the other findings of a run are mostly symptoms of its first
 	keepPlan := cfg.Listen.Seen
 	cfg.Listen.Seen = func(f campaign.Found) {

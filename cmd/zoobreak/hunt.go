@@ -19,6 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -280,6 +281,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	}
 	b := newBoard(p, cfg)
 	cfg.Listen = p.listener(ctx, b, result, tours(c, args))
+	private.Of(&cfg).AfterSeeds = p.step
 	if f.result != "" { // what nobody will read is not kept: it grows with every run
 		cfg.Listen.Record = result.Add
 	}

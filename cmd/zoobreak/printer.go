@@ -135,8 +135,16 @@ func (p *printer) progress(s campaign.Summary) {
 		printable.Fprintf(os.Stderr, "%s\n", why)
 	}
 	p.status.show(time.Now(), func(elapsed time.Duration) string {
-		return fmt.Sprintf("%s in %.0fs, %s%s", count(s.Runs, "run"), elapsed.Seconds(), count(s.Findings, "distinct finding"), p.search.update(s))
+		return fmt.Sprintf("%s in %.0fs, %s%s", count(s.Runs, "seed"), elapsed.Seconds(), count(s.Findings, "distinct finding"), p.search.update(s))
 	})
+}
+
+// step says what a slow hunt does after its last seed.
+func (p *printer) step(text string) {
+	if !p.json && time.Since(p.started) > longWait {
+		p.clearProgress()
+		printable.Fprintf(os.Stderr, "%s\n", text)
+	}
 }
 
 // seen prints a finding at once. Its message follows when it has been shrunk, which changes the times.

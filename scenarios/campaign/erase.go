@@ -20,6 +20,7 @@ func (h *hunt) checkAbleToFail(ctx context.Context) error {
 		if ctx.Err() != nil || s.System != nil && s.System.Workload == nil || s.Test == nil && !s.HasGuests() {
 			continue
 		}
+		h.beginStep("checking that the test can show a loss")
 		p, err := h.draw(s, scenarios.Seed{Root: h.From})
 		if err != nil {
 			return err

@@ -22,6 +22,14 @@ type configMethods struct {
 	CanaryForPass bool
 	// Ran, if set, gets the request of each run that a seed makes. It may be called concurrently.
 	Ran func(worker.Request)
+	// AfterSeeds, if set, gets a description of each step after the last seed that makes runs of its own, as that step begins.
+	AfterSeeds func(step string)
+}
+
+func (c *Config) beginStep(step string) {
+	if show := private.Of(c).AfterSeeds; show != nil {
+		show(step)
+	}
 }
 
 // seedRun is the run that stands for a seed.

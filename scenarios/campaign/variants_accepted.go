@@ -47,6 +47,7 @@ func (h *hunt) warnOfAcceptedVariants(ctx context.Context) {
 		if len(samples) < 2 {
 			continue
 		}
+		h.beginStep(fmt.Sprintf("checking whether the acceptance of %q covers several bugs", pattern))
 		if causes := h.causesOf(ctx, samples); len(causes) > 1 {
 			h.summary.warn(samples[0].Scenario.Name, history.Warning{
 				Kind: variantsAccepted, Subject: pattern,
