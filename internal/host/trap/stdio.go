@@ -50,7 +50,7 @@ func (t *thread) endLine(stream int) {
 	t.partial[stream] = t.partial[stream][:0]
 	g := t.host.guest
 	if r := t.reader(); r != nil {
-		g.printing = r.Prints(t.stopped())
+		g.printing = r.Prints(t.stopped(), line)
 	}
 	g.printer, g.inListener = uint64(t.id), t.callsListeners()
 	if t.id == t.process.id && t.process == t.host.first {

@@ -52,6 +52,7 @@ type Process struct {
 	attempts  int // to find it
 	origins   objects
 	asleep    map[int]int // by thread: the index of its latest sleep, if it has done nothing since
+	printed   printedLine
 }
 
 // Process begins one. Stubs is shared by the processes of a host.
@@ -114,14 +115,32 @@ func (p *Process) Probed(t Thread, pushed uint64) {
 	}
 }
 
+// printedLine is the latest line of output whose stack was read.
+type printedLine struct {
+	thread int
+	step   *Step
+}
+
 // Prints takes a thread that is about to complete a line of output. It returns nil if that is not in the user's code.
-func (p *Process) Prints(t Thread) (s *Step) {
+// The frames of a printed stack trace share the call site of their heading, because a program that retries can print millions.
+func (p *Process) Prints(t Thread, line string) *Step {
 	delete(p.asleep, t.ID)
+	if continuesTrace := p.isJava && p.printed.thread == t.ID && strings.HasPrefix(line, "\tat "); !continuesTrace {
+		p.printed = printedLine{t.ID, p.readStep(t)}
+	}
+	if p.printed.step == nil {
+		return nil
+	}
+	s := *p.printed.step
+	s.ops, s.facts = len(p.log.Ops), len(p.log.Facts)
+	return &s
+}
+
+func (p *Process) readStep(t Thread) (s *Step) {
 	p.visit(t, func() {
 		stack := sitesOf(p.runtime.Stack(t.Thread))
 		if lines := p.userLines(stack); lines != nil {
-			s = &Step{guest: p.Guest, lines: lines, logged: isLogger(p.called(stack)), ops: len(p.log.Ops), facts: len(p.log.Facts)}
-			s.callers = p.callingLines(stack)
+			s = &Step{guest: p.Guest, lines: lines, logged: isLogger(p.called(stack)), callers: p.callingLines(stack)}
 		}
 	})
 	return s
