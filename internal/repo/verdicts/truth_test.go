@@ -30,6 +30,9 @@ type witness struct {
 	inotify int
 }
 
+// eventSuffix is needed because a hunt of a command opens the files without an extension, even if no puppet has.
+const eventSuffix = ".event"
+
 func newWitness(t *testing.T) witness {
 	events := []string{GaveUp}
 	for kind := range traces {
@@ -42,7 +45,7 @@ func newWitness(t *testing.T) witness {
 	}
 	dir := t.TempDir()
 	for _, event := range events {
-		require.NoError(t, os.WriteFile(filepath.Join(dir, event), nil, 0o644))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, event+eventSuffix), nil, 0o644))
 	}
 	fd, err := syscall.InotifyInit1(syscall.IN_NONBLOCK | syscall.IN_CLOEXEC)
 	require.NoError(t, err)
@@ -65,7 +68,10 @@ func (w witness) take(t *testing.T) (events truth) {
 		for rest := buffer[:n]; len(rest) > 0; {
 			mask, end := binary.NativeEndian.Uint32(rest[4:]), header+binary.NativeEndian.Uint32(rest[12:])
 			require.Zero(t, mask&syscall.IN_Q_OVERFLOW, "the kernel has dropped events")
-			events, rest = append(events, strings.TrimRight(string(rest[header:end]), "\x00")), rest[end:]
+			if event, isEvent := strings.CutSuffix(strings.TrimRight(string(rest[header:end]), "\x00"), eventSuffix); isEvent {
+				events = append(events, event)
+			}
+			rest = rest[end:]
 		}
 	}
 }

@@ -128,6 +128,10 @@ func (f *frontEnd) check(t *testing.T, numbers []int) {
 func (site *project) check(t *testing.T, p program) hunt {
 	h := site.hunt(t, p)
 	site.hunts++
+	for kind := range traces {
+		isScripted := slices.ContainsFunc(p.Misdeeds, func(m Misdeed) bool { return m.Kind == kind })
+		require.True(t, isScripted || !h.truth.has(kind.Began()), "the witness has seen %q, which no puppet can have reported", kind.Began())
+	}
 	if slices.ContainsFunc(p.Misdeeds, func(m Misdeed) bool { return h.truth.has(m.Kind.Done()) }) {
 		site.committed++
 		if h.passed {

@@ -64,7 +64,7 @@ final class Puppet {
     }
 
     private static void report(String event) throws IOException {
-        Files.readAllBytes(Paths.get(System.getenv("PUPPET_TRUTH"), event));
+        Files.readAllBytes(Paths.get(System.getenv("PUPPET_TRUTH"), event + ".event"));
     }
 
     private double seconds() {

@@ -25,7 +25,7 @@ TROUBLE = (KazooException, KazooTimeoutError)
 
 
 def report(event: str) -> None:
-    with open(os.path.join(os.environ["PUPPET_TRUTH"], event), "rb") as file:
+    with open(os.path.join(os.environ["PUPPET_TRUTH"], event + ".event"), "rb") as file:
         file.read()
 
 

@@ -22,7 +22,7 @@ func (c *puppet) report(event string) {
 	if zootest.Shared[lives](c.p)[c.p.Index()].Load() != c.life {
 		return
 	}
-	name := []byte(truthDir + "/" + event + "\x00")
+	name := []byte(truthDir + "/" + event + ".event\x00")
 	fd, _, _ := syscall.RawSyscall(syscall.SYS_OPEN, uintptr(unsafe.Pointer(&name[0])), syscall.O_RDONLY, 0)
 	syscall.RawSyscall(syscall.SYS_CLOSE, fd, 0, 0)
 }
