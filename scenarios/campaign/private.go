@@ -22,7 +22,7 @@ type configMethods struct {
 	CanaryForPass bool
 	// Ran, if set, gets the request of each run that a seed makes. It may be called concurrently.
 	Ran func(worker.Request)
-	// AfterSeeds, if set, gets a description of each step after the last seed that makes runs of its own, as that step begins.
+	// AfterSeeds, if set, is told when a hunt begins to examine an acceptance, or to check that its test can show a loss.
 	AfterSeeds func(step string)
 }
 
