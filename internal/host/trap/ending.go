@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
+	"github.com/zoobreak/zoobreak/internal/host/trap/unhandled"
 	"github.com/zoobreak/zoobreak/net"
 )
 
@@ -65,7 +66,7 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 		g.operatedEnded(how)
 		return
 	}
-	g.unhandled().Forget(recorded.TestBody) // the exit reports it
+	ofTest := g.unhandled().TakeTestFailure() // the exit reports it
 	ruling := g.rule(how, wasTold)
 	if how != (Exit{}) && ruling.Class != supervisor.Expected {
 		g.dropFatalBackground()
@@ -94,7 +95,7 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 	switch {
 	case ruling.Class == supervisor.Crash || g.tests.HasDeclared():
 		failure.Away, failure.ByPolicy = ruling.Away, ruling.ByPolicy
-		g.crashed(failure)
+		g.crashed(failure, ofTest)
 	case ruling.Class == supervisor.Return && g.isServer():
 		g.blame(&g.last) // a shell may have dropped the exit code
 		g.exits, g.longest = g.exits+1, max(g.longest, g.kernel.Now().Sub(g.startedAt))
@@ -135,7 +136,8 @@ func (g *Guest) crashOf(how Exit) history.ProcessFailure {
 	return f
 }
 
-func (g *Guest) crashed(failure history.ProcessFailure) {
+// crashed prefers the exception of a test, if there is one, to the last error line, which is then the runner's summary.
+func (g *Guest) crashed(failure history.ProcessFailure, ofTest unhandled.Exception) {
 	g.blame(&g.last)
 	declared := g.tests.Take()
 	if e := g.StartFailure(); e != nil && (len(declared) == 0 || declared[0].After == "") && g.config.Setup(e) {
@@ -148,8 +150,16 @@ func (g *Guest) crashed(failure history.ProcessFailure) {
 		failure.Test = declared[0].Test
 		defer g.failAll(declared[1:])
 	}
+	if failure.Test != nil || ofTest.Text == "" {
+		g.fail(failure)
+		g.placeCrash(failure)
+		return
+	}
+	failure.Reason = ofTest.Text
 	g.fail(failure)
-	g.placeCrash(failure)
+	if g.sites != nil {
+		g.sites.Failed(ofTest.Stack)
+	}
 }
 
 func (g *Guest) failAll(failures []history.ProcessFailure) {

@@ -53,6 +53,15 @@ func (l *List) Forget(part recorded.ProgramPart) {
 	l.found = slices.DeleteFunc(l.found, func(e Exception) bool { return e.Part == part })
 }
 
+// TakeTestFailure removes the exceptions that have failed a test, and returns the first. Its Text is empty if there is none.
+func (l *List) TakeTestFailure() (first Exception) {
+	if i := slices.IndexFunc(l.found, func(e Exception) bool { return e.Part == recorded.TestBody }); i >= 0 {
+		first = l.found[i]
+	}
+	l.Forget(recorded.TestBody)
+	return first
+}
+
 // Reported says that the history has a failure with that message, so that it need not get the same exception again.
 func (l *List) Reported(message string) {
 	if len(l.reported) < maxReported && !slices.Contains(l.reported, message) {

@@ -27,6 +27,12 @@ def test_an_early_end_is_a_failure(project, statement, says):
     assert declared.startswith(FAILED) and says in declared
 
 
+def test_the_failure_of_an_endless_test_has_its_exception_and_its_line(project):
+    project.write("test_a.py", endless(["print('zoobreak: reachable started')", "time.sleep(1)", "raise RuntimeError('no books')"]))
+    output = project.hunt().stdout
+    assert "ends with exit code 1: RuntimeError: no books" in output and "test_a.py:8: Failed" in output
+
+
 def test_an_exit_that_no_hook_sees_is_a_failure(project):
     project.write("test_a.py", """
         import ctypes
