@@ -59,7 +59,8 @@ func TestVerdictsOfTheCommand(t *testing.T) {
 
 func TestVerdictsInPytest(t *testing.T) {
 	slowtest.EndToEnd(t)
-	withProcesses(preparePytest, Killed).check(t, numbers(t, "2", 8))
+	const crashesAfterItsPeerGaveUp = "997207977"
+	withProcesses(preparePytest, Killed).check(t, numbers(t, "2,"+crashesAfterItsPeerGaveUp, 8))
 }
 
 func TestVerdictsInJUnit(t *testing.T) {

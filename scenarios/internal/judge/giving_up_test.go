@@ -82,12 +82,16 @@ func (s *story) stalls(reads wire.Path) outcome.Finding {
 	return outcome.Finding{Rule: "eventually", Signature: "eventually: done", Evidence: []uint64{seq}}
 }
 
-// verdict is that on the last of some findings.
-func (s *story) verdict(findings ...outcome.Finding) string {
+func (s *story) judged(findings ...outcome.Finding) *outcome.Outcome {
 	out := &outcome.Outcome{Checks: []outcome.Check{{Verdict: outcome.Fail, Findings: append([]outcome.Finding{}, findings...)}}}
 	s.log.End.At = s.now
 	Decide(&s.log, out, Run{Faults: []Fault{{FaultSpan: s.log.FaultSpans()[0]}}})
-	for _, w := range out.Warnings {
+	return out
+}
+
+// verdict is that on the last of some findings.
+func (s *story) verdict(findings ...outcome.Finding) string {
+	for _, w := range s.judged(findings...).Warnings {
 		if w.Rule == findings[len(findings)-1].Rule && strings.Contains(w.Message, "may be a bug") {
 			return "unclear"
 		} else if w.Rule == findings[len(findings)-1].Rule {
@@ -127,6 +131,22 @@ func TestAFailureIsExcusedOnlyByItsOwnError(t *testing.T) {
 		}
 		require.Equal(t, c.want, s.verdict(s.crashes(c.message, c.lines...)), name)
 	}
+}
+
+func TestCrashesWithOneSignatureShareAWarningOnlyIfTheirErrorsAreAlike(t *testing.T) {
+	const signature = "process-crash: exit code 1"
+	var all outcome.Outcome
+	for _, message := range []string{loss + ": /a", loss + ": /b", lost, "AssertionError: 16 events are lost", "AssertionError: the total is wrong"} {
+		s := newStory().loses()
+		crash := s.crashes(message)
+		crash.Signature = signature
+		all.Warn(s.judged(crash).Warnings...)
+	}
+	var subjects []string
+	for _, w := range all.Warnings {
+		subjects = append(subjects, w.Subject)
+	}
+	require.Equal(t, []string{signature, signature + "; AssertionError: # events are lost", signature + "; AssertionError: the total is wrong"}, subjects)
 }
 
 func TestOnlyWhatWaitedForAQuitterIsExcused(t *testing.T) {

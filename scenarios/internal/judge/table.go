@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/logline"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -102,12 +103,22 @@ func doubt(e *entry, cause string) decision {
 	}}
 }
 
-// subject tells the warnings about different entries apart. All assertions of a Go test have one signature.
+// subject tells the warnings about different entries apart, since only the first with each subject is shown. Signatures do not
+// suffice: all assertions of a Go test have the same, and so can crashes with different errors. Connection errors count as one.
 func (e *entry) subject() string {
-	if e.Rule != testFailed {
+	var own string
+	switch e.Rule {
+	case testFailed:
+		own = runchecks.Shape(e.quote())
+	case string(history.Crashed), string(history.GuestPanicked), runchecks.BackgroundCrash:
+		if x := e.failure; x != nil && !x.raisesConnectionError() {
+			own = logline.Shape(x.chain[0].Text)
+		}
+	}
+	if strings.Contains(e.Signature, own) {
 		return e.Signature
 	}
-	return fmt.Sprintf("%s%s%.300s", e.Signature, outcome.Finer, runchecks.Shape(e.quote()))
+	return fmt.Sprintf("%s%s%.300s", e.Signature, outcome.Finer, own)
 }
 
 // quote returns the message. That of a Go test's first assertion has all that the test has logged, so its own line replaces it.
