@@ -217,7 +217,7 @@ var simulationArrows = []Arrow{
 	{"scenarios/internal/runner", to("internal/host/supervisor"), "gives it the guest servers"},
 	{"scenarios/internal/deployment", to("internal/host/supervisor"), "runs the checks that it asks for"},
 	{"scenarios/internal/judge", to("checkers checkers/programs checkers/rulebook clock history history/outcome wire scenarios/internal/runchecks"), "rules on the findings of those checkers"},
-	{"scenarios/internal/judge", to("internal/histories/factkind internal/histories/frames internal/histories/held internal/histories/optional"), "reads the failed calls and the errors in a history"},
+	{"scenarios/internal/judge", to("internal/histories/factkind internal/histories/frames internal/histories/held internal/histories/optional internal/lib/logline"), "reads the failed calls and the errors in a history"},
 	{"scenarios/internal/judge", to("internal/histories/recorded internal/histories/properties internal/histories/usermodel"), "knows what a user's properties and models wait for"},
 	{"scenarios/internal/judge", to("internal/engine internal/warnings internal/zookeeper/defects sim/fault"), "knows which faults excuse, and which warnings are doubts"},
 	{"scenarios/campaign", to("scenarios/internal/judge"), "sums up the ledgers"},
