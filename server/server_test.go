@@ -31,14 +31,15 @@ import (
 // bound is how long what must happen may take.
 const bound = 30 * time.Second
 
-// A short tick makes elections quick. With these limits no peer or session times out within the bound all the same.
+// A short tick makes elections quick. With these limits no follower or session times out within the bound all the same.
 const quickTick, patientTicks = 200 * time.Millisecond, int(bound / quickTick)
 
 // start runs a server of the test.
 func start(t *testing.T, cfg server.Config) *server.Server {
 	t.Helper()
 	if cfg.Ensemble != nil && cfg.Tick == 0 {
-		cfg.Tick, cfg.InitLimit, cfg.SyncLimit, cfg.MaxSession = quickTick, patientTicks, patientTicks, bound
+		// A leader whose voters have moved on waits for InitLimit, so that must leave time for another election.
+		cfg.Tick, cfg.InitLimit, cfg.SyncLimit, cfg.MaxSession = quickTick, patientTicks/2, patientTicks, bound
 	}
 	if cfg.Dir == "" {
 		cfg.Dir = t.TempDir()
