@@ -14,24 +14,36 @@ const empty = "%"
 
 // Join returns the line of some words, without its end.
 func Join(words ...string) string {
-	const digits = "0123456789ABCDEF"
+	size := len(words)
+	for _, word := range words {
+		size += max(len(word), len(empty))
+	}
 	var b strings.Builder
+	b.Grow(size) // enough unless a word has escapes
 	for i, word := range words {
 		if i > 0 {
 			b.WriteByte(' ')
 		}
-		if word == "" {
-			b.WriteString(empty)
-		}
-		for _, c := range []byte(word) {
-			if c > ' ' && c <= '~' && c != '%' {
-				b.WriteByte(c)
-			} else {
-				b.Write([]byte{'%', digits[c>>4], digits[c&15]})
-			}
-		}
+		writeWord(&b, word)
 	}
 	return b.String()
+}
+
+// writeWord copies the bytes between escapes at once, because a checker may get thousands of paths after each transaction.
+func writeWord(b *strings.Builder, word string) {
+	const digits = "0123456789ABCDEF"
+	if word == "" {
+		b.WriteString(empty)
+	}
+	written := 0
+	for i, c := range []byte(word) {
+		if c <= ' ' || c > '~' || c == '%' {
+			b.WriteString(word[written:i])
+			b.Write([]byte{'%', digits[c>>4], digits[c&15]})
+			written = i + 1
+		}
+	}
+	b.WriteString(word[written:])
 }
 
 // Split returns the words of a line.
