@@ -32,3 +32,43 @@ func TestAMainThreadThatOthersOutliveIsNamed(t *testing.T) {
 		l.assertUnhandled("nobody is in charge (outlived.py:13)")
 	}
 }
+
+func TestTheMainThreadsFailureIsToldFromALikeOneBelowIt(t *testing.T) {
+	l := enterLibrary(t, []string{"/usr/bin/python3"})
+	if l == nil {
+		return
+	}
+	l.addSource("alike.py")
+	const below, own = "the audit has failed", "the total is wrong"
+	for _, c := range []struct{ first, ownFailure, moment string }{
+		{"thread", own, "sigterm"}, {"thread", below, "sigterm"}, {"thread", "", "sigterm"},
+		{"child", own, "sigterm"}, {"child", "", "sigterm"},
+		{"thread", own, "start"},
+	} {
+		l.program = []string{"python3", "alike.py", c.first, c.ownFailure, c.moment}
+		r := l.zoobreak("run", "--clients", "1", "--no-faults")
+		assert.Regexp(t, "warning: .*AssertionError: "+below, r.out+r.err, c)
+		if c.ownFailure == "" {
+			assert.Zero(t, r.code, r.out+r.err)
+		} else {
+			assert.Equal(t, 1, r.code, r.out+r.err)
+			assert.Contains(t, r.out, "client crashed: AssertionError: "+c.ownFailure, c)
+		}
+	}
+}
+
+func TestAnAbortHidesNoEarlierException(t *testing.T) {
+	l := enterLibrary(t, []string{"/usr/bin/python3"})
+	if l == nil {
+		return
+	}
+	l.addSource("alike.py")
+	for _, first := range []string{"task", "thread"} {
+		for _, moment := range []string{"start", "sigterm"} {
+			l.program = []string{"python3", "alike.py", first, "abort", moment}
+			r := l.zoobreak("run", "--clients", "1", "--no-faults")
+			assert.Regexp(t, "warning: .*AssertionError: the audit has failed", r.out+r.err)
+			assert.Contains(t, r.out, "client A ends with signal 6")
+		}
+	}
+}

@@ -54,9 +54,16 @@ func isSameCrash(a, b recorded.BackgroundCrash) bool {
 // dropFatalBackground forgets the crashes that the program has not survived, because its own exit reports them. That exit may be
 // excused, so an assertion or a programming error that it does not name is kept.
 func (g *Guest) dropFatalBackground() {
-	since, named := max(g.startedAt, g.kernel.Now().Add(-windDown)), g.reader.Cause().Exception
+	since := max(g.startedAt, g.kernel.Now().Add(-windDown))
 	g.background = slices.DeleteFunc(g.background, func(c recorded.BackgroundCrash) bool {
 		e := frames.ParseError(c.Failure.Message)
-		return c.At >= since && (c.Failure.Exception == named || !e.IsAssertion() && !e.IsMistake() || g.config.Rules.UnjudgedEndings)
+		return c.At >= since && (g.exitNames(c.Failure) || !e.IsAssertion() && !e.IsMistake() || g.config.Rules.UnjudgedEndings)
 	})
+}
+
+// exitNames reports whether the report of the program's exit stands for a crash below it. If the main thread has failed itself,
+// an equal type is not enough.
+func (g *Guest) exitNames(c recorded.Crash) bool {
+	f := g.crashOf(g.lastExit)
+	return c.Exception == f.Exception && !g.displacesException(f) && (!g.reader.IsOfMainThread() || g.reader.CauseIs(c.Message))
 }

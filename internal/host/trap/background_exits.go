@@ -64,6 +64,7 @@ func (p *process) noteEnd(how Exit) {
 	}
 	if slices.Contains(crashSignals, how.Signal) || how.Signal == 0 && f.Exception != "" && p.isWorker() {
 		f.Exit = how.String()
+		g.ofChildren = append(g.ofChildren[max(0, len(g.ofChildren)-maxBackgroundCrashes):], f.Message)
 		g.crashedBelow(path.Base(p.command), f)
 	}
 }

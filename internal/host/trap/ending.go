@@ -34,6 +34,9 @@ type conduct struct {
 	provoked   []recorded.ProvokedCrash
 	last       history.ProcessFailure
 	lastLines  []string // of the latest incarnation that has ended
+	lastExit   Exit
+
+	ofChildren []string // the messages of the latest exceptions that have ended child processes
 
 	volumeSockets []uint64 // the inodes of the unix sockets that it has made in shared volumes
 }
@@ -66,6 +69,7 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 		g.operatedEnded(how)
 		return
 	}
+	g.lastExit = how
 	ofTest := g.unhandled().TakeTestFailure() // the exit reports it
 	ruling := g.rule(how, wasTold)
 	if how != (Exit{}) && ruling.Class != supervisor.Expected {
@@ -134,6 +138,13 @@ func (g *Guest) crashOf(how Exit) history.ProcessFailure {
 		f.Caller = caller
 	}
 	return f
+}
+
+// displacesException reports whether a signal has ended the program, and the report will quote what it printed about that.
+// The latest exception is then an earlier failure, which needs a report of its own.
+func (g *Guest) displacesException(f history.ProcessFailure) bool {
+	quoted := cmp.Or(f.Reason, f.Error)
+	return g.lastExit.Signal != 0 && f.Test == nil && quoted != "" && !g.reader.CauseIs(quoted)
 }
 
 // crashed prefers the exception of a test, if there is one, to the last error line, which is then the runner's summary.

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
 )
 
 // The supervisor expects some exits, such as those after SIGTERM. Whether the program has failed in them is for the judge to say.
@@ -37,7 +38,7 @@ func (g *Guest) noteExpectedExit(how Exit, wasTold bool, f history.ProcessFailur
 func (g *Guest) noteExitOnRequest(how Exit, f history.ProcessFailure) {
 	last := g.sinceRequest(f)
 	crash := recorded.ProvokedCrash{After: recorded.ToldToStop, Main: true}
-	isNormal := (how == Exit{} || g.endsOfStopSignal(how)) && !strings.HasPrefix(last.Message, uncaughtInMain)
+	isNormal := (how == Exit{} || g.endsOfStopSignal(how)) && !strings.HasPrefix(last.Message, lines.UncaughtInMain)
 	switch {
 	case isNormal, g.hung:
 	case g.isServer() || g.config.Rules.UnjudgedEndings || how.Signal == 0 && g.wasCaught(last):
@@ -53,9 +54,6 @@ func (g *Guest) noteExitOnRequest(how Exit, f history.ProcessFailure) {
 func (g *Guest) wasCaught(last history.ProcessFailure) bool {
 	return last.Exception != "" && g.reader.WasCaught() && !frames.ParseError(last.Message).IsAssertion()
 }
-
-// uncaughtInMain begins the JVM's report. After SIGTERM its exit code does not show that.
-const uncaughtInMain = `Exception in thread "main" `
 
 // sinceRequest removes the errors that the program had survived when it was told to stop, and that of another thread.
 func (g *Guest) sinceRequest(f history.ProcessFailure) history.ProcessFailure {
@@ -75,8 +73,12 @@ func (g *Guest) sinceRequest(f history.ProcessFailure) history.ProcessFailure {
 // noteRequest is called just before a signal that may ask the program to stop.
 func (g *Guest) noteRequest() { g.toldAt, g.survived = g.kernel.Now(), g.reader.Exceptions() }
 
-// endedThread reports whether an exception is known as that of a thread or a child process.
+// endedThread reports whether the latest exception is known as that of a thread or a child process. Its type and place do not
+// suffice, because the main thread can fail in the same function, such as a helper for assertions.
 func (g *Guest) endedThread(f history.ProcessFailure) bool {
+	if g.reader.IsOfMainThread() {
+		return slices.ContainsFunc(g.ofChildren, g.reader.CauseIs) // each has a main thread too
+	}
 	is := func(c recorded.BackgroundCrash) bool {
 		return f.Exception != "" && c.Failure.Exception == f.Exception && c.Failure.Place == f.Place
 	}

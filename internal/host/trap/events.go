@@ -125,7 +125,9 @@ func answerTo(a record.Access, t *record.Task) string {
 }
 
 func (g *Guest) fail(f history.ProcessFailure) {
-	g.noteReported(f)
+	if !g.displacesException(f) {
+		g.noteReported(f)
+	}
 	g.blame(&f)
 	g.machine.Record.Do(record.Fact{Kind: history.ProcessFailed, Guest: &history.Guest{Failure: &f}})
 }

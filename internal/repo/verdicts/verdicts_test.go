@@ -54,7 +54,8 @@ func TestVerdictsInTierB(t *testing.T) {
 
 func TestVerdictsOfTheCommand(t *testing.T) {
 	slowtest.EndToEnd(t)
-	withProcesses(prepareCommand, Killed, ExitCode).check(t, numbers(t, "1", 10))
+	const failsLikeItsThread = "206209713"
+	withProcesses(prepareCommand, Killed, ExitCode).check(t, numbers(t, "1,"+failsLikeItsThread, 10))
 }
 
 func TestVerdictsInPytest(t *testing.T) {

@@ -90,3 +90,18 @@ func (t *trace) readLog(line string) {
 
 // WasCaught reports whether the exception in Cause is one of Python that has not left every function of the main thread.
 func (r *Reader) WasCaught() bool { return r.trace.belowTop }
+
+// IsOfMainThread reports whether the exception in Cause has ended the main thread of a process of Java or Python.
+func (r *Reader) IsOfMainThread() bool {
+	t := &r.trace
+	isTopOfPython := t.format == frames.PythonTraceback && len(t.stack) > 0 && !t.belowTop
+	return isTopOfPython || strings.HasPrefix(t.failure.Message, UncaughtInMain)
+}
+
+// CauseIs reports whether the exception in Cause has a message that LastWords has returned.
+func (r *Reader) CauseIs(message string) bool {
+	printed := r.trace.failure.Message
+	own := strings.ToValidUTF8(javaThread.ReplaceAllLiteralString(printed, ""), "")
+	isTruncated := len(printed) == maxMessage
+	return r.trace.failure.Exception != "" && (message == own || isTruncated && strings.HasPrefix(message, own))
+}

@@ -48,6 +48,9 @@ func (w *LastWords) lines(now clock.Instant) []string {
 	return strings.FieldsFunc(b.String(), func(r rune) bool { return r == '\n' || r == '\r' })
 }
 
+// UncaughtInMain begins the JVM's report about its main thread. After SIGTERM its exit code does not show that failure.
+const UncaughtInMain = `Exception in thread "main" `
+
 // threadHeading matches the first line of the report about a thread, by Python and Java, Ruby, Rust and Perl.
 var threadHeading = regexp.MustCompile(`^(Exception (in|ignored in) thread |#<Thread:.* terminated with exception|` +
 	`thread '.*' (\(\d+\) )?panicked at |Thread \d+ terminated abnormally: )`)
@@ -69,7 +72,7 @@ func (w *LastWords) OfThread(now clock.Instant) (f history.ProcessFailure, main 
 	all := w.lines(now)
 	for i, line := range slices.Backward(all) {
 		if threadHeading.MatchString(line) {
-			return exceptionIn(all[i:]), strings.HasPrefix(line, `Exception in thread "main" `)
+			return exceptionIn(all[i:]), strings.HasPrefix(line, UncaughtInMain)
 		}
 	}
 	return f, false

@@ -56,3 +56,27 @@ func TestTheCallerOfACrashIsTheUsersInnermostFrame(t *testing.T) {
 		assert.Equal(t, want, r.Raised().Caller())
 	}
 }
+
+func TestTheLatestExceptionIsToldFromThatOfAnotherThread(t *testing.T) {
+	const heading, inCheck = "Traceback (most recent call last):\n", "  File \"/app/a.py\", line 3, in check\n"
+	long := "a.Down: " + strings.Repeat("x", maxMessage)
+	for output, isMain := range map[string]bool{
+		heading + "  File \"/app/a.py\", line 9, in <module>\n" + inCheck + "AssertionError: a\n":                     true,
+		heading + "  File \"/usr/lib/threading.py\", line 9, in _bootstrap_inner\n" + inCheck + "AssertionError: a\n": false,
+		"Exception in thread \"main\" a.Down: db\n\tat a.B.check(B.java:3)\n":                                         true,
+		"Exception in thread \"main\" " + long + "\n\tat a.B.check(B.java:3)\n":                                       true,
+		"Exception in thread \"pool-1\" a.Down: db\n\tat a.B.check(B.java:3)\n":                                       false,
+	} {
+		var w LastWords
+		w.Add([]byte(output), 0)
+		r := NewReader(nil, false)
+		for line := range strings.SplitSeq(output, "\n") {
+			r.Read(line, true)
+		}
+		assert.Equal(t, isMain, r.IsOfMainThread(), output)
+		assert.True(t, r.CauseIs(w.OfProcess(0).Message), output)
+		for _, other := range []string{"", "AssertionError: ab", "a.Down: d"} {
+			assert.False(t, r.CauseIs(other), output)
+		}
+	}
+}
