@@ -3,6 +3,7 @@ package wordline
 import (
 	"fmt"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -48,7 +49,11 @@ func writeWord(b *strings.Builder, word string) {
 
 // Split returns the words of a line.
 func Split(line string) ([]string, error) {
-	words := strings.FieldsFunc(line, func(r rune) bool { return r == ' ' || r == '\r' })
+	words := strings.Split(strings.ReplaceAll(line, "\r", " "), " ")
+	words = slices.DeleteFunc(words, func(word string) bool { return word == "" })
+	if !strings.Contains(line, "%") {
+		return words, nil
+	}
 	for i, word := range words {
 		if word == empty {
 			words[i] = ""

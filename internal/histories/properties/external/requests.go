@@ -113,7 +113,7 @@ func (r *treeReader) noteReads(numbers []string) (known bool) {
 		if err != nil || i < 0 || i >= len(r.listed) {
 			return false
 		}
-		r.tree.Get(r.listed[i].Path())
+		r.listed[i].Exists() // which counts as a read of its content
 	}
 	return true
 }

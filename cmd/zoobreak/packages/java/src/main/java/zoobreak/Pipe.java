@@ -2,10 +2,8 @@ package zoobreak;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -14,12 +12,12 @@ import java.util.StringJoiner;
 
 /** The checker's connection to zoobreak, which carries lines of {@link Words}. */
 final class Pipe {
-    private final BufferedReader in;
+    private final LineReader in;
     private final OutputStream out;
     private final StringBuilder unreported = new StringBuilder();
 
     Pipe(InputStream in, OutputStream out) {
-        this.in = new BufferedReader(new InputStreamReader(in, ISO_8859_1));
+        this.in = new LineReader(in);
         this.out = out;
     }
 
@@ -27,14 +25,15 @@ final class Pipe {
     synchronized void noteRead(int number) { unreported.append(' ').append(number); }
 
     synchronized void send(List<String> words) throws IOException {
-        if (unreported.length() > 0) {
-            write("read" + unreported + "\n");
-            unreported.setLength(0);
-            receive();
-        }
         StringJoiner line = new StringJoiner(" ", "", "\n");
         words.forEach(word -> line.add(Words.encode(word)));
-        write(line.toString());
+        if (unreported.length() == 0) {
+            write(line.toString());
+            return;
+        }
+        write("read" + unreported + "\n" + line); // at once, which saves two switches between the processes
+        unreported.setLength(0);
+        receive();
     }
 
     private void write(String line) throws IOException {
@@ -43,10 +42,7 @@ final class Pipe {
     }
 
     /** Returns the encoded words of the next line, or null at the end. */
-    List<String> receive() throws IOException {
-        String line = in.readLine();
-        return line == null ? null : Arrays.asList(line.split(" "));
-    }
+    List<String> receive() throws IOException { return in.next(); }
 
     /** A property may read the tree from several threads, as a parallel stream does. */
     synchronized List<String> request(String... words) {
