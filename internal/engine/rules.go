@@ -50,6 +50,7 @@ type Rules struct {
 	JVMOptionsInEnvironment bool
 
 	UnrelocatedArchives bool // Java 17 to 20 crashes when it links an archived class with subroutines
+	UnrehearsedJVMs     bool // the JVM of a JUnit test compiles nothing ahead of the snapshot
 	SmallModuleArchives bool // a JUnit test whose jars have over 6,000 classes has an archive of its own
 	ArchivePerTest      bool // each JUnit test has the class-data archive of a training run of its own
 	EditsKeepPath       bool // a plan shows its saved PATH even after an edit, and so shares no start-up with the seeds

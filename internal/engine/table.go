@@ -57,6 +57,7 @@ func For(engine int) Rules {
 		NarrowDelays:          until(11),
 		ThreadAssertionsWarn:  until(11),
 		UnrelocatedArchives:   until(11),
+		UnrehearsedJVMs:       until(11),
 		SmallModuleArchives:   until(11),
 		ArchivePerTest:        until(10),
 		EditsKeepPath:         until(10),

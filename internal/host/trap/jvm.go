@@ -47,7 +47,8 @@ func (t *thread) addJVMOptions(e *executable, s jvmStart) {
 	jvm.Args, jvm.Env = t.withLongArguments(s.args, s.pointers), s.env()
 	inStartup, isDelayed := t.host.guest.branch == nil, t.host.guest.config.Delays != nil
 	e.jvm = p.Launch(&program.JVM{
-		Program: jvm, Host: jvmHost{t}, IsCommand: s.isCommand, InStartup: inStartup, IsDelayed: isDelayed, HasCarriers: !t.host.rules.NarrowDelays,
+		Program: jvm, Host: jvmHost{t}, IsCommand: s.isCommand, InStartup: inStartup, IsDelayed: isDelayed,
+		HasCarriers: !t.host.rules.NarrowDelays, MayRehearse: !t.host.rules.UnrehearsedJVMs,
 	}, isCheck)
 	e.jvm.Unlisted = slices.Concat(e.jvm.Unlisted, p.Unlisted)
 }

@@ -21,6 +21,8 @@ type JVM struct {
 	IsDelayed bool
 	// HasCarriers gives its virtual threads several carriers.
 	HasCarriers bool
+	// MayRehearse lets zoobreak's library have parts of the JDK compiled before the test begins.
+	MayRehearse bool
 }
 
 // JVMHost answers questions about the files of a JVM's host, which its programs may have changed.

@@ -40,7 +40,7 @@ func ModuleArchives(p *Program, onlySmall bool) *Archives {
 // runsJUnit reports whether the main class is a launcher of JUnit, or that of zoobreak's library.
 func runsJUnit(args []string) bool {
 	c := parseCommandLine(args)
-	return !c.runsJar && (strings.HasPrefix(c.main, "org.junit.") || c.main == "zoobreak.SimulatedTest")
+	return !c.runsJar && (strings.HasPrefix(c.main, "org.junit.") || c.main == libraryMain)
 }
 
 func wholeClasses(jars []string) (count int) {

@@ -63,9 +63,12 @@ func maySteerCompiler(option string) bool {
 	return isFile || strings.HasPrefix(flag, "Tier") || strings.Contains(flag, "Compil")
 }
 
+// usualInvocations is the number of calls after which a JVM without options compiles a method.
+const usualInvocations = 200
+
 // thresholds scale the numbers of calls. Loops are compiled alike in all JVMs that do not warm up.
 func thresholds(scale float64) []jvmOption {
-	const invocations, fewestInvocations, invocationsAndTurns, usualTurns = 200, 100, 2000, 60_000
+	const fewestInvocations, invocationsAndTurns, usualTurns = 100, 2000, 60_000
 	turns := usualTurns * min(scale, usualScale)
 	option := func(flag string, value float64) string {
 		return "-XX:" + flag + "=" + strconv.FormatFloat(value, 'f', -1, 32)
@@ -73,7 +76,7 @@ func thresholds(scale float64) []jvmOption {
 	return []jvmOption{
 		{text: option("CompileThresholdScaling", scale), first: 9},
 		{text: option("Tier3BackEdgeThreshold", turns/scale), first: 9},
-		{text: option("Tier3InvocationThreshold", invocations*scale), last: 8},
+		{text: option("Tier3InvocationThreshold", usualInvocations*scale), last: 8},
 		{text: option("Tier3MinInvocationThreshold", fewestInvocations*scale), last: 8},
 		{text: option("Tier3CompileThreshold", invocationsAndTurns*scale), last: 8},
 		{text: option("Tier3BackEdgeThreshold", turns), last: 8},
@@ -148,6 +151,9 @@ func (j *JVM) leanOptions(scale float64) []string {
 	var plain, diagnostic []string
 	if j.HasCarriers && version >= firstWithVirtualThreads && !j.isTool() && !slices.ContainsFunc(users, setsCarriers) {
 		plain = append(plain, carriers+"8")
+	}
+	if scale == clientScale && j.rehearses() {
+		plain = append(plain, rehearsalOptions()...)
 	}
 	for _, o := range options {
 		isKnown := version >= o.first && (o.last == 0 || version <= o.last)

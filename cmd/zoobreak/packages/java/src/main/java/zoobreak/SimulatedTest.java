@@ -1,5 +1,6 @@
 package zoobreak;
 
+import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -36,7 +37,7 @@ final class SimulatedTest {
     }
 
     /** Takes the test's class, its method and its id. */
-    public static void main(String[] encoded) throws ReflectiveOperationException {
+    public static void main(String[] encoded) throws ReflectiveOperationException, IOException, InterruptedException {
         Launch.setProperties();
         String[] arguments = Arrays.stream(encoded).map(Words::text).toArray(String[]::new);
         Client client = new Client(Integer.parseInt(System.getenv("ZOOBREAK_INSTANCE")), System.getenv().getOrDefault("ZOOKEEPER", ""));
@@ -46,6 +47,7 @@ final class SimulatedTest {
         test.watchForExit(client);
         keepCrashesOfThreadsVisible();
         Concatenations.prepare();
+        Rehearsal.runIfAsked();
         System.gc(); // otherwise each copy of the snapshot would move all that the start has allocated
 
         if (test.handover.isPlainTest()) {

@@ -25,4 +25,9 @@ class SharedStartTest {
     void concatenationsArePreparedSinceJava9() {
         assertEquals(System.getProperty("java.version").startsWith("1.") ? 0 : 12, Concatenations.prepare());
     }
+
+    @Test
+    void theRehearsalTakesAPathThroughAllItsSteps() throws Exception {
+        assertEquals("host:1,host:2/rehearsal/207-519", Rehearsal.run());
+    }
 }
