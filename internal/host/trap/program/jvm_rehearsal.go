@@ -3,6 +3,7 @@ package program
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // A client spends about half of its time in a few hundred methods of the JDK, which its start-up hardly calls. So the class
@@ -12,28 +13,37 @@ import (
 // libraryMain is the main class with which zoobreak's library runs a test.
 const libraryMain = "zoobreak.SimulatedTest"
 
-// rehearsedGroup has patterns of HotSpot's CompileCommand. None may match a method that reports need interpreted: see warmUpOptions.
+// rehearsedGroup has classes and single methods. A wildcard would slow down the first call of every method of the program.
+// None may be a method that reports need interpreted: see warmUpOptions.
 type rehearsedGroup struct {
-	calls   float64 // after which a method is compiled; Rehearsal makes a few more
-	methods []string
+	calls float64 // after which a method is compiled; Rehearsal makes a few more
+	names []string
 }
 
 var rehearsed = []rehearsedGroup{
-	{calls: 30, methods: []string{ // these go with system calls, which each restored run replays
-		"sun.nio.ch.EPoll*::*", "sun.nio.ch.Select*::*", "sun.nio.ch.EventFD::*",
-		"sun.nio.ch.IOUtil::*", "sun.nio.ch.Util*::*", "sun.nio.ch.FileDispatcherImpl::*",
-		"java.nio.channels.spi.Abstract*::*", "java.nio.channels.SelectionKey::*",
+	{calls: 30, names: []string{ // these go with system calls, which each restored run replays
+		"sun.nio.ch.EPoll", "sun.nio.ch.EPollSelectorImpl", "sun.nio.ch.SelectorImpl", "sun.nio.ch.SelectionKeyImpl",
+		"sun.nio.ch.EventFD", "sun.nio.ch.IOUtil", "sun.nio.ch.Util", "sun.nio.ch.Util$2", "sun.nio.ch.Util$BufferCache",
+		"sun.nio.ch.FileDispatcherImpl::write0", "java.nio.channels.SelectionKey", "java.nio.channels.spi.AbstractSelector",
+		"java.nio.channels.spi.AbstractInterruptibleChannel::blockedOn", "java.nio.channels.spi.AbstractInterruptibleChannel::isOpen",
 		"java.lang.Thread::blockedOn", "java.lang.Thread::currentThread", "java.lang.Object::getClass",
 	}},
-	{calls: 450, methods: []string{
-		"java.nio.Buffer*::*", "java.nio.ByteBuffer::*", "java.nio.HeapByteBuffer::*", "java.nio.MappedByteBuffer::*",
-		"java.nio.DirectByteBuffer::*", "java.io.Data*::*", "java.io.ByteArray*::*", "jdk.internal.misc.*::*",
-		"java.lang.String*::*", "java.lang.AbstractStringBuilder::*", "java.lang.Integer::*", "java.lang.Long::*",
-		"java.lang.ThreadLocal*::*", "java.lang.ref.Reference::*",
+	{calls: 450, names: []string{
+		"java.nio.Buffer", "java.nio.ByteBuffer", "java.nio.HeapByteBuffer", "java.nio.MappedByteBuffer", "java.nio.DirectByteBuffer",
+		"java.io.DataInputStream", "java.io.DataOutputStream", "java.io.ByteArrayInputStream", "java.io.ByteArrayOutputStream",
+		"jdk.internal.misc.Unsafe", "jdk.internal.misc.ScopedMemoryAccess",
+		"java.lang.String", "java.lang.StringLatin1", "java.lang.StringCoding", "java.lang.StringConcatHelper",
+		"java.lang.StringBuilder", "java.lang.AbstractStringBuilder", "java.lang.Integer", "java.lang.Long",
+		"java.lang.ThreadLocal", "java.lang.ThreadLocal$ThreadLocalMap", "java.lang.ref.Reference",
 		"java.lang.System::nanoTime", "java.lang.System::arraycopy", "java.lang.Object::hashCode",
-		"java.util.Array*::*", "java.util.HashMap*::*", "java.util.HashSet::*", "java.util.LinkedList::*", "java.util.Objects::*",
-		"java.util.concurrent.ConcurrentHashMap::*", "java.util.concurrent.Linked*::*", "java.util.concurrent.locks.*::*",
-		"java.util.concurrent.atomic.AtomicLong::*", "java.util.concurrent.TimeUnit::*",
+		"java.util.Arrays", "java.util.Objects", "java.util.ArrayDeque", "java.util.ArrayList", "java.util.ArrayList$Itr",
+		"java.util.LinkedList", "java.util.HashSet", "java.util.HashMap", "java.util.HashMap$KeySet",
+		"java.util.HashMap$HashIterator", "java.util.HashMap$KeyIterator",
+		"java.util.concurrent.ConcurrentHashMap", "java.util.concurrent.LinkedBlockingDeque", "java.util.concurrent.LinkedBlockingQueue",
+		"java.util.concurrent.atomic.AtomicLong", "java.util.concurrent.TimeUnit",
+		"java.util.concurrent.locks.ReentrantLock", "java.util.concurrent.locks.ReentrantLock$Sync",
+		"java.util.concurrent.locks.ReentrantLock$NonfairSync", "java.util.concurrent.locks.AbstractQueuedSynchronizer",
+		"java.util.concurrent.locks.AbstractQueuedSynchronizer$ConditionObject",
 	}},
 }
 
@@ -51,8 +61,11 @@ func rehearsalOptions() []string {
 	options := []string{"-Dzoobreak.internal.rehearse", "-XX:CompileCommand=quiet"}
 	for _, group := range rehearsed {
 		scale := group.calls / (usualInvocations * clientScale)
-		for _, method := range group.methods {
-			options = append(options, fmt.Sprintf("-XX:CompileCommand=option,%s,double,CompileThresholdScaling,%.3f", method, scale))
+		for _, name := range group.names {
+			if !strings.Contains(name, "::") {
+				name += "::*"
+			}
+			options = append(options, fmt.Sprintf("-XX:CompileCommand=option,%s,double,CompileThresholdScaling,%.3f", name, scale))
 		}
 	}
 	return options

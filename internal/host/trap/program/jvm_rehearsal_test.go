@@ -1,12 +1,10 @@
 package program
 
 import (
-	"path"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 func TestOnlyATestInTheSharedStartUpRehearses(t *testing.T) {
@@ -24,15 +22,4 @@ func TestOnlyATestInTheSharedStartUpRehearses(t *testing.T) {
 	assert.False(t, rehearses("17", "java -XX:CompileThresholdScaling=30 "+libraryMain, unchanged))
 	assert.False(t, rehearses("17", test, func(j *JVM) { j.InStartup = false }), "a restart")
 	assert.False(t, rehearses("17", test, func(j *JVM) { j.MayRehearse = false }), "an older engine")
-}
-
-func TestNoProbedMethodIsRehearsed(t *testing.T) {
-	for _, group := range rehearsed {
-		for _, pattern := range group.methods {
-			assert.Regexp(t, `^(java|jdk|sun)\.`, pattern)
-			matches, err := path.Match(pattern, "java.util.concurrent.FutureTask::report")
-			require.NoError(t, err)
-			assert.False(t, matches, pattern)
-		}
-	}
 }

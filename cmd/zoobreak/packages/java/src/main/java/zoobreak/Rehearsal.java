@@ -27,6 +27,8 @@ import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,7 +44,8 @@ final class Rehearsal {
 
     private final ByteBuffer socketBuffer = ByteBuffer.allocateDirect(256);
     private final ThreadLocal<String> context = new ThreadLocal<>();
-    private final AtomicLong elapsed = new AtomicLong();
+    private final AtomicLong sent = new AtomicLong();
+    private final AtomicLong lastSent = new AtomicLong();
 
     private Rehearsal() {}
 
@@ -54,14 +57,22 @@ final class Rehearsal {
 
     /** Returns the last path, as it has come through all steps. */
     static String run() throws IOException, InterruptedException {
+        loadSubclasses();
         select();
         Rehearsal rehearsal = new Rehearsal();
         String path = "";
         for (int i = 0; i < REQUESTS; i++) {
             path = decode(rehearsal.transmit(encode(rehearsal.queue(pathOf(i)))));
             index(path);
+            await();
         }
         return servers() + path;
+    }
+
+    /** Compiled code assumes that a class has only the subclasses that are loaded, and is dropped when the program loads another. */
+    private static void loadSubclasses() {
+        new ReentrantReadWriteLock().readLock();
+        new ByteArrayOutputStream() { }.reset();
     }
 
     private static void select() throws IOException {
@@ -131,7 +142,8 @@ final class Rehearsal {
     }
 
     private ByteBuffer transmit(ByteBuffer packet) {
-        elapsed.getAndAdd(TimeUnit.MILLISECONDS.convert(System.nanoTime(), TimeUnit.NANOSECONDS));
+        sent.getAndIncrement();
+        lastSent.set(TimeUnit.MILLISECONDS.convert(System.nanoTime(), TimeUnit.NANOSECONDS));
         socketBuffer.clear().limit(packet.remaining());
         socketBuffer.put(packet).flip();
         ByteBuffer received = ByteBuffer.allocate(socketBuffer.getInt(0));
@@ -168,6 +180,17 @@ final class Rehearsal {
             versions.remove(child);
         }
         watched.clear();
+    }
+
+    /** Goes through a wait without letting time pass. */
+    private static void await() throws InterruptedException {
+        ReentrantLock lock = new ReentrantLock();
+        lock.lockInterruptibly();
+        try {
+            lock.newCondition().awaitNanos(0);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Formats and streams are costly at their first use, which is often the first connection. */
