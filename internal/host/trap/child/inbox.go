@@ -33,6 +33,8 @@ type timedBuffer struct {
 	tid    int32  // of the thread that the timer signals; 0 if there is no timer
 	timer  int32
 	setAt  uint64 // in cycles
+
+	threads threadIDs
 }
 
 // inbox is the only timedBuffer, because the handler must know its address.
@@ -51,8 +53,8 @@ func (b *timedBuffer) receive(g *Group) (n notification, ok bool) {
 		return n, false
 	}
 	runtime.LockOSThread()
-	if tid := int32(syscall.Gettid()); tid != b.tid || atomic.LoadUint32(&b.buffer.flags) != 0 || cycles()-b.setAt > staleAfter {
-		b.restartTimer(tid)
+	if b.threads.current() != b.tid || atomic.LoadUint32(&b.buffer.flags) != 0 || cycles()-b.setAt > staleAfter {
+		b.restartTimer(b.threads.ask())
 	} else if ok = g.ioctl(ioctlReceive, unsafe.Pointer(&b.buffer)) == 0; ok {
 		n = b.take()
 	}
