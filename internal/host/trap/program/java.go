@@ -270,5 +270,6 @@ func prune(dir, pattern string, kept int) {
 	for _, file := range files[min(len(files), kept):] {
 		os.Remove(file)
 		os.Remove(file + failureSuffix)
+		os.Remove(file + subroutinesSuffix)
 	}
 }

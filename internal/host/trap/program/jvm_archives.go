@@ -175,7 +175,7 @@ func (a *Archives) share(j *JVM) sharing {
 	if j.Host.MayHaveReplaced(jvm.pathsOf(found.entries)) { // the JVM compares only the sizes of jars, and their times in seconds
 		return sharing{}
 	}
-	return sharing{[]string{"-XX:SharedArchiveFile=" + lentArchive(i), quiet}, found.extended, found.directories, !a.NeverRelocated && writesToArchive(j, found.jars)}
+	return sharing{[]string{"-XX:SharedArchiveFile=" + lentArchive(i), quiet}, found.extended, found.directories, !a.NeverRelocated && writesToArchive(j, found)}
 }
 
 func (j indexedJVM) equal(other indexedJVM) bool {

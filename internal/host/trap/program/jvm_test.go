@@ -144,6 +144,16 @@ func TestAnArchiveEndsBeforeAJarWhoseClassADirectoryHides(t *testing.T) {
 	}
 }
 
+func TestTheJarsOfAnArchiveAreSearchedForSubroutinesOnce(t *testing.T) {
+	dir := t.TempDir()
+	a := archive{file: filepath.Join(dir, "a.jsa"), archivable: archivable{jars: []string{filepath.Join(dir, "a.jar")}}}
+	writeClasses(t, a.jars[0], "a/A.class")
+	assert.False(t, a.mayHaveSubroutines())
+	assert.FileExists(t, a.file+subroutinesSuffix)
+	writeFiles(t, dir, map[string]string{"a.jsa" + subroutinesSuffix: "true"})
+	assert.True(t, a.mayHaveSubroutines())
+}
+
 func TestScriptsThatMayStartJava(t *testing.T) {
 	dir := t.TempDir()
 	writeFiles(t, dir, map[string]string{
