@@ -95,13 +95,17 @@ func (r *treeReader) peek(from, count string) (words []string, known bool) {
 	}
 	const wordsOfNode, bytesOfNode = 5, 16
 	words, room := make([]string, 0, n*wordsOfNode), maxPeeked
+	previous, ofOwner := 0, r.process(0) // most lists have one owner, or none
 	for _, node := range r.listed[first:][:n] {
 		exists, data, owner := properties.Peek(node)
 		room -= bytesOfNode + len(data)
 		if room < 0 {
 			break
 		}
-		words = append(append(words, strconv.FormatBool(exists), data), r.process(owner)...)
+		if owner != previous {
+			previous, ofOwner = owner, r.process(owner)
+		}
+		words = append(append(words, strconv.FormatBool(exists), data), ofOwner...)
 	}
 	return words, true
 }

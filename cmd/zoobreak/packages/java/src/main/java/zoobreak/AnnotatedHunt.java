@@ -67,12 +67,14 @@ final class AnnotatedHunt {
     }
 
     /**
+     * A hunt starts three checkers, of which two do little, so the first compiler waits for 10 times the usual calls.
      * The optimizing compiler pays off only for properties that read many nodes, so its thresholds are 100 times the usual ones.
      * By default its code throws some exceptions without a message or a stack, which would make a report depend on earlier runs.
      * Its garbage is short-lived, so a larger young generation would only cost page faults.
      */
     private void addChecker(HuntCommand hunt, Jvm jvm) {
-        List<String> command = jvm.command("-XX:Tier4InvocationThreshold=500000", "-XX:Tier4MinInvocationThreshold=60000",
+        List<String> command = jvm.command("-XX:Tier3InvocationThreshold=2000", "-XX:Tier3MinInvocationThreshold=1000",
+            "-XX:Tier3CompileThreshold=20000", "-XX:-UsePerfData", "-XX:Tier4InvocationThreshold=500000", "-XX:Tier4MinInvocationThreshold=60000",
             "-XX:Tier4CompileThreshold=1500000", "-XX:Tier4BackEdgeThreshold=4000000", "-XX:-OmitStackTraceInFastThrow", "-XX:MaxNewSize=32m",
             Checker.class.getName());
         test.nesting.forEach(type -> command.add(Words.encode(type.getName())));
