@@ -13,14 +13,15 @@ import (
 // libraryMain is the main class with which zoobreak's library runs a test.
 const libraryMain = "zoobreak.SimulatedTest"
 
-// rehearsedGroup has classes and single methods. A wildcard would slow down the first call of every method of the program.
+// earlyGroup has classes and single methods. A wildcard would slow down the first call of every method of the program.
 // None may be a method that reports need interpreted: see warmUpOptions.
-type rehearsedGroup struct {
-	calls float64 // after which a method is compiled; Rehearsal makes a few more
+type earlyGroup struct {
+	calls float64 // after which a method is compiled
 	names []string
 }
 
-var rehearsed = []rehearsedGroup{
+// rehearsed is what Rehearsal calls a few more times than that.
+var rehearsed = []earlyGroup{
 	{calls: 30, names: []string{ // these go with system calls, which each restored run replays
 		"sun.nio.ch.EPoll", "sun.nio.ch.EPollSelectorImpl", "sun.nio.ch.SelectorImpl", "sun.nio.ch.SelectionKeyImpl",
 		"sun.nio.ch.EventFD", "sun.nio.ch.IOUtil", "sun.nio.ch.Util", "sun.nio.ch.Util$2", "sun.nio.ch.Util$BufferCache",
@@ -47,6 +48,20 @@ var rehearsed = []rehearsedGroup{
 	}},
 }
 
+const zooKeeperPackage = "org.apache.zookeeper."
+
+// perRequest is the rest of what each request goes through. It needs a socket or the program's properties, so it cannot be
+// rehearsed. Only a long run makes enough calls to compile it, and goes on for long enough to gain by that.
+var perRequest = earlyGroup{calls: 1500, names: []string{
+	"sun.nio.ch.SocketChannelImpl", "sun.nio.ch.SocketDispatcher", "sun.nio.ch.NativeThread",
+	"org.apache.jute.BinaryInputArchive", "org.apache.jute.BinaryOutputArchive",
+	zooKeeperPackage + "ClientCnxnSocket", zooKeeperPackage + "ClientCnxnSocketNIO", zooKeeperPackage + "ClientCnxn$Packet",
+	zooKeeperPackage + "ClientCnxn$SendThread::readResponse", zooKeeperPackage + "ClientCnxn$SendThread::tunnelAuthInProgress",
+	zooKeeperPackage + "ClientCnxn::finishPacket", zooKeeperPackage + "server.ByteBufferInputStream",
+	zooKeeperPackage + "proto.RequestHeader", zooKeeperPackage + "proto.ReplyHeader",
+	zooKeeperPackage + "common.PathUtils", zooKeeperPackage + "common.Time",
+}}
+
 // rehearses is false for a restart after the branch, which no snapshot shares.
 func (j *JVM) rehearses() bool {
 	const firstWithScaling = 9
@@ -59,7 +74,7 @@ func (j *JVM) rehearses() bool {
 // rehearsalOptions scale down the thresholds that clientScale has raised.
 func rehearsalOptions() []string {
 	options := []string{"-Dzoobreak.internal.rehearse", "-XX:CompileCommand=quiet"}
-	for _, group := range rehearsed {
+	for _, group := range append(slices.Clone(rehearsed), perRequest) {
 		scale := group.calls / (usualInvocations * clientScale)
 		for _, name := range group.names {
 			if !strings.Contains(name, "::") {
