@@ -67,10 +67,10 @@ final class AnnotatedHunt {
     }
 
     /**
-     * A hunt starts three checkers, of which two do little, so the first compiler waits for 10 times the usual calls.
+     * A hunt starts several checkers, of which some do little, so the first compiler waits for 10 times the usual calls.
      * The optimizing compiler pays off only for properties that read many nodes, so its thresholds are 100 times the usual ones.
      * By default its code throws some exceptions without a message or a stack, which would make a report depend on earlier runs.
-     * Its garbage is short-lived, so a larger young generation would only cost page faults.
+     * A checker's garbage is short-lived, so a larger young generation would only cost page faults.
      */
     private void addChecker(HuntCommand hunt, Jvm jvm) {
         List<String> command = jvm.command("-XX:Tier3InvocationThreshold=2000", "-XX:Tier3MinInvocationThreshold=1000",

@@ -29,12 +29,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Calls the JDK as a network client does, so that the JVM compiles those methods once, before the snapshot. zoobreak lowers the
  * thresholds of their classes, and then sets {@link #PROPERTY}. It uses no class of the program, no socket and no random number.
+ * It formats nothing either, because a test may still choose its providers of locales.
  */
 final class Rehearsal {
     private static final String PROPERTY = "zoobreak.internal.rehearse";
@@ -66,7 +65,7 @@ final class Rehearsal {
             index(path);
             await();
         }
-        return servers() + path;
+        return path;
     }
 
     /** Compiled code assumes that a class has only the subclasses that are loaded, and is dropped when the program loads another. */
@@ -191,10 +190,5 @@ final class Rehearsal {
         } finally {
             lock.unlock();
         }
-    }
-
-    /** Formats and streams are costly at their first use, which is often the first connection. */
-    private static String servers() {
-        return Stream.of(1, 2).filter(port -> port > 0).map(port -> String.format("%s:%d", "host", port)).collect(Collectors.joining(","));
     }
 }

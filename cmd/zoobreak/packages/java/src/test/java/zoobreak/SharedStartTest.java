@@ -28,6 +28,6 @@ class SharedStartTest {
 
     @Test
     void theRehearsalTakesAPathThroughAllItsSteps() throws Exception {
-        assertEquals("host:1,host:2/rehearsal/207-519", Rehearsal.run());
+        assertEquals("/rehearsal/207-519", Rehearsal.run());
     }
 }
