@@ -112,6 +112,15 @@ func TestMavenRunsEachKindOfTest(t *testing.T) {
 	x.expect("grep -r hunter2 zoobreak-plans zoobreak-out", 1, "")
 }
 
+func TestMavenLetsATestConfigureTheNetwork(t *testing.T) {
+	x := mavenProject(t)
+	if x == nil {
+		return
+	}
+	x.copyIn("internal/repo/readme/testdata/hosts")
+	x.expect("mv *.java src/test/java && mvn test -Dzoobreak.no-faults", 0, "Tests run: 1, Failures: 0, Errors: 0")
+}
+
 func TestMavenRunsASeedOfKafka(t *testing.T) {
 	slowtest.LongOnly(t, "the runs of its seed take six minutes")
 	const example = "examples/kafka"

@@ -255,6 +255,7 @@ func pruneArchives(dir string) {
 	prune(dir, "*.jsa", keptArchives)
 	prune(dir, "*.json", keptIndexes)
 	prune(dir, "*.name", keptIndexes)
+	prune(dir, "*"+settingsSuffix, keptIndexes)
 }
 
 // prune removes the files that have been unused for longest.

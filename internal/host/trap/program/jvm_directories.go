@@ -11,13 +11,17 @@ import (
 
 // ClassDirectories returns the real directories of the class path that have classes, also those that a jar's manifest names.
 func (j *JVM) ClassDirectories() []string {
-	var entries []string
+	return slices.DeleteFunc(withManifestJars(j.realClassPath()), func(entry string) bool { return !hasClasses(entry) })
+}
+
+// realClassPath returns the real paths of its entries, which need not exist.
+func (j *JVM) realClassPath() (entries []string) {
 	for _, entry := range filepath.SplitList(cmp.Or(j.userClassPath(), ".")) {
 		if real := j.realFile(cmp.Or(entry, ".")); real != "" {
 			entries = append(entries, real)
 		}
 	}
-	return slices.DeleteFunc(withManifestJars(entries), func(entry string) bool { return !hasClasses(entry) })
+	return entries
 }
 
 // HasClass reports whether a real directory has a class such as org.example.Gate.

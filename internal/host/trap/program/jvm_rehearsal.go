@@ -62,13 +62,13 @@ var perRequest = earlyGroup{calls: 1500, names: []string{
 	zooKeeperPackage + "common.PathUtils", zooKeeperPackage + "common.Time",
 }}
 
-// rehearses is false for a restart after the branch, which no snapshot shares.
+// rehearses is false for a restart after the branch, which no snapshot shares. It is also false for a JVM with an agent or
+// a module path, whose code maySetReadOnce does not search.
 func (j *JVM) rehearses() bool {
-	const firstWithScaling = 9
 	if !j.MayRehearse || !j.InStartup || j.isTool() || parseCommandLine(j.Args).main != libraryMain {
 		return false
 	}
-	return j.version() >= firstWithScaling && !slices.ContainsFunc(j.userOptions(), maySteerCompiler)
+	return j.canShare() && !slices.ContainsFunc(j.userOptions(), maySteerCompiler) && !j.maySetReadOnce()
 }
 
 // rehearsalOptions scale down the thresholds that clientScale has raised.

@@ -1,13 +1,18 @@
 package program
 
 import (
+	"os/exec"
+	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 func TestOnlyATestInTheSharedStartUpRehearses(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	rehearses := func(version, command string, change func(*JVM)) bool {
 		j := jvmOf(t, version, command)
 		j.InStartup, j.MayRehearse = true, true
@@ -20,6 +25,44 @@ func TestOnlyATestInTheSharedStartUpRehearses(t *testing.T) {
 	assert.False(t, rehearses("1.8.0", test, unchanged))
 	assert.False(t, rehearses("17", "java Main "+libraryMain, unchanged))
 	assert.False(t, rehearses("17", "java -XX:CompileThresholdScaling=30 "+libraryMain, unchanged))
+	assert.False(t, rehearses("17", "java --module-path=lib "+libraryMain, unchanged))
+	assert.False(t, rehearses("17", "java -cp . "+libraryMain, func(j *JVM) {
+		writeFiles(t, j.WorkDir, map[string]string{"a/Test.class": "jdk.net.hosts.file"})
+	}))
 	assert.False(t, rehearses("17", test, func(j *JVM) { j.InStartup = false }), "a restart")
 	assert.False(t, rehearses("17", test, func(j *JVM) { j.MayRehearse = false }), "an older engine")
+}
+
+// rehearse runs the library's rehearsal outside the simulator. It returns the JVM's log of compilations, and the properties that were read.
+func rehearse(t *testing.T) (compiled string, properties []string) {
+	java, err := exec.LookPath("java")
+	if err != nil {
+		t.Skip("it needs a JDK")
+	}
+	const source = "../../../../cmd/zoobreak/packages/java/src/main/java/zoobreak/Rehearsal.java"
+	classes, java := t.TempDir(), realPath(java)
+	out, err := exec.Command(filepath.Join(java, "../javac"), "-d", classes, source, "testdata/Rehearses.java").CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	options := slices.Concat((&JVM{Program: Program{Path: java, Args: []string{java}}}).leanOptions(clientScale), rehearsalOptions())
+	cmd := exec.Command(java, append(options, "-XX:+PrintCompilation", "-cp", classes, "zoobreak.Rehearses")...)
+	var read strings.Builder
+	cmd.Stderr = &read
+	out, err = cmd.Output()
+	require.NoError(t, err, read.String())
+	return string(out), strings.Fields(read.String())
+}
+
+func TestTheRehearsalCompilesItsClassesAndReadsOnlyKnownProperties(t *testing.T) {
+	compiled, properties := rehearse(t)
+	for _, group := range rehearsed {
+		missing := slices.DeleteFunc(slices.Clone(group.names), func(name string) bool { return strings.Contains(compiled, " "+name) })
+		assert.Less(t, len(missing), len(group.names)/4, "each version of Java lacks only a few: %v", missing)
+	}
+	require.Contains(t, properties, "jdk.net.hosts.file")
+	withoutEffect := []string{"java.home", "os.name", "user.dir", "sun.arch.", "sun.jnu.", "jdk.image.", "impl.prefix", "jdk.net.useFastTcpLoopback"}
+	readEarlier := []string{"sun.nio.fs.", "java.lang.invoke.", "jdk.traceVirtualThreadLocals", "java.security.auth.debug"} // by the library
+	for _, property := range properties {
+		begins := func(prefix string) bool { return strings.HasPrefix(property, prefix) }
+		assert.True(t, slices.ContainsFunc(slices.Concat(readOnce, withoutEffect, readEarlier), begins), property)
+	}
 }

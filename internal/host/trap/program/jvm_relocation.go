@@ -2,8 +2,6 @@ package program
 
 import (
 	"os"
-	"slices"
-	"strconv"
 	"sync"
 
 	"github.com/zoobreak/zoobreak/internal/host/trap/program/classlist"
@@ -18,18 +16,11 @@ func writesToArchive(j *JVM, a archive) bool {
 	return j.version() >= first && j.version() <= last && a.mayHaveSubroutines()
 }
 
-// subroutinesSuffix ends the name of the file that keeps that answer, for which each worker would otherwise unpack the jars.
-// The name of the archive covers their versions.
+// subroutinesSuffix ends the name of the file that keeps the answer of mayHaveSubroutines.
 const subroutinesSuffix = ".subroutines"
 
 func (a archive) mayHaveSubroutines() bool {
-	kept, _ := os.ReadFile(a.file + subroutinesSuffix)
-	if has, err := strconv.ParseBool(string(kept)); err == nil {
-		return has
-	}
-	has := slices.ContainsFunc(withManifestJars(a.jars), hasSubroutines)
-	_ = writeOnce(a.file+subroutinesSuffix, strconv.AppendBool(nil, has)) // without it the next worker is only slower
-	return has
+	return searchJarsOnce(a.file+subroutinesSuffix, withManifestJars(a.jars), hasSubroutines)
 }
 
 var jarSubroutines = struct {
@@ -37,16 +28,19 @@ var jarSubroutines = struct {
 	of map[jarVersion]bool
 }{of: map[jarVersion]bool{}}
 
-func hasSubroutines(jar string) bool {
+func hasSubroutines(jar string) (bool, error) {
 	info, err := os.Stat(jar)
-	if err != nil {
-		return false
+	if err != nil || info.IsDir() { // a manifest may name anything
+		return false, nil
 	}
 	jarSubroutines.Lock()
 	defer jarSubroutines.Unlock()
 	version := jarVersion{jar, info.Size(), info.ModTime().UnixNano()}
-	if _, known := jarSubroutines.of[version]; !known {
-		jarSubroutines.of[version] = classlist.HasSubroutines(jar)
+	has, known := jarSubroutines.of[version]
+	if !known {
+		if has, err = classlist.HasSubroutines(jar); err == nil {
+			jarSubroutines.of[version] = has
+		}
 	}
-	return jarSubroutines.of[version]
+	return has, err
 }

@@ -9,10 +9,10 @@ import (
 
 // HasSubroutines reports whether a jar has a class for Java 5 or older with the instruction jsr. A package is taken to be
 // compiled for one version, so of a newer one only the first class is read.
-func HasSubroutines(jar string) bool {
+func HasSubroutines(jar string) (bool, error) {
 	z, err := zip.OpenReader(jar)
 	if err != nil {
-		return false
+		return false, err
 	}
 	defer z.Close()
 	const java6 = 50
@@ -29,10 +29,10 @@ func HasSubroutines(jar string) bool {
 		}
 		r.readPool()
 		if slices.ContainsFunc(r.readMembers(), callsSubroutine) {
-			return true
+			return true, nil
 		}
 	}
-	return false
+	return false, nil
 }
 
 // callsSubroutine takes an attribute Code. It looks for a jsr whose target stores the return address, before a ret. Operands
