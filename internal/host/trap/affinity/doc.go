@@ -1,4 +1,4 @@
-// Package affinity keeps a worker and its real processes on one processor.
+// Package affinity keeps a worker, its real processes and its checkers on one processor.
 //
 // Only one of their threads runs at a time, but at each trapped call two are runnable for a moment. The kernel then moves one to
 // another processor, whose caches are cold, and starts new threads there too. Programs see a simulated affinity, so no result depends on this.

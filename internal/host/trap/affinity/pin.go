@@ -5,6 +5,7 @@ package affinity
 import (
 	"os"
 	"strconv"
+	"strings"
 	"syscall"
 	"time"
 	"unsafe"
@@ -22,17 +23,23 @@ func (m *mask) applyTo(tid int) {
 	syscall.RawSyscall(syscall.SYS_SCHED_SETAFFINITY, uintptr(tid), unsafe.Sizeof(*m), uintptr(unsafe.Pointer(m)))
 }
 
-// applyToProcess covers all threads, because a goroutine may run on any. New threads and processes inherit the mask.
-func (m *mask) applyToProcess() {
-	threads, _ := os.ReadDir("/proc/self/task")
+// applyToFamily covers all threads of a process, because a goroutine may run on any, and those of its descendants, because a
+// checker of properties takes turns with the worker too. New threads and processes inherit the mask.
+func (m *mask) applyToFamily(pid string) {
+	tasks := "/proc/" + pid + "/task/"
+	threads, _ := os.ReadDir(tasks)
 	for _, t := range threads {
 		if tid, err := strconv.Atoi(t.Name()); err == nil {
 			m.applyTo(tid)
 		}
+		children, _ := os.ReadFile(tasks + t.Name() + "/children")
+		for child := range strings.FieldsSeq(string(children)) {
+			m.applyToFamily(child)
+		}
 	}
 }
 
-// Share gives the caller's affinity to a thread that has inherited an earlier one.
+// Share gives the caller's affinity to a thread that may have an earlier one, because not every kernel lists a process's children.
 func Share(tid int) {
 	if m, ok := maskOf(0); ok {
 		m.applyTo(tid)
@@ -66,7 +73,7 @@ func (p *Pin) stay() {
 	if allowed, ok := maskOf(0); ok && errno == 0 {
 		var here mask
 		here[cpu/64] = 1 << (cpu % 64)
-		here.applyToProcess()
+		here.applyToFamily("self")
 		p.allowed = &allowed
 	}
 }
@@ -74,7 +81,7 @@ func (p *Pin) stay() {
 // Release gives this process all its processors back.
 func (p *Pin) Release() {
 	if p.allowed != nil {
-		p.allowed.applyToProcess()
+		p.allowed.applyToFamily("self")
 		p.allowed = nil
 	}
 }
