@@ -81,6 +81,12 @@ func TestOnlyThePeekedNodesThatWereReadCount(t *testing.T) {
 	require.Equal(t, "= true 1 0 % 0 true 2 0 % 0\n=\n= true 3 0 % 0\n=\n", answers(t, c))
 }
 
+func TestAnAnswerMayBeLargerThanThePipe(t *testing.T) {
+	c, data := invariant(t, `ask node now /a; say ok`), strings.Repeat("0123456789", 20_000)
+	require.Equal(t, outcome.Pass, check(c, writes("/a", data)).Verdict)
+	require.Equal(t, "= true "+data+" 0 % 0\n", answers(t, c))
+}
+
 func TestAFailureAndAnExceptionKeepTheirFrames(t *testing.T) {
 	for verb, signature := range map[string]string{"fail": "always: a name", "error": "property-panic: a name"} {
 		result := check(invariant(t, `ask node now /a; say `+verb+` too%20many a.B.c B.java 7`), writes("/a", "1"))

@@ -48,7 +48,7 @@ func start(command []string, dir string, watched *reads) (*process, error) {
 		to.Close()
 		return nil, fmt.Errorf("cannot start: %w", err)
 	}
-	p := &process{to: to, from: from, lines: bufio.NewScanner(from)}
+	p := &process{to: to, from: from, lines: bufio.NewScanner(promptReader{from})}
 	p.lines.Buffer(nil, maxLine)
 	c := exec.Command(command[0], command[1:]...)
 	c.Dir, c.ExtraFiles, c.WaitDelay = dir, []*os.File{in, out}, time.Second
@@ -101,7 +101,17 @@ func (p *process) disconnect() {
 
 // write has no error, because the next read says better why the checker is gone.
 func (p *process) write(words []string) {
-	_, _ = p.to.WriteString(wordline.Join(words...) + "\n")
+	if rest := writePromptly(p.to, []byte(wordline.Join(words...)+"\n")); len(rest) > 0 {
+		_, _ = p.to.Write(rest)
+	}
+}
+
+// promptReader reads the pipe from a checker.
+type promptReader struct{ pipe *os.File }
+
+func (r promptReader) Read(b []byte) (int, error) {
+	awaitPromptAnswer(r.pipe)
+	return r.pipe.Read(b)
 }
 
 // read returns the next line, which has at least one word. Its error completes a sentence about the checker.
