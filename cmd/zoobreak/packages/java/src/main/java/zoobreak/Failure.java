@@ -5,13 +5,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /** Describes an exception of a test or a property to zoobreak. */
 final class Failure {
     private static final int MAX_MESSAGE = 2000;
     private static final int MAX_FRAMES = 20;
     private static final int MAX_CAUSES = 10;
+
+    /** The answers of isUsers by the classes of the test and the frame. A condition fails hundreds of times before it holds. */
+    private static final Map<Class<?>, Map<String, Boolean>> USERS_CLASSES = new ConcurrentHashMap<>();
 
     private Failure() {}
 
@@ -29,9 +35,11 @@ final class Failure {
     /** A library's wrapper may have none of them, while its cause has. */
     private static List<StackTraceElement> usersFrames(Throwable thrown, Class<?> testClass) {
         List<StackTraceElement> frames = new ArrayList<>();
+        Map<String, Boolean> known = USERS_CLASSES.computeIfAbsent(testClass, type -> new ConcurrentHashMap<>());
+        Predicate<StackTraceElement> ofUser = frame -> known.computeIfAbsent(frame.getClassName(), name -> isUsers(frame, testClass));
         Throwable cause = thrown;
         for (int depth = 0; cause != null && frames.isEmpty() && depth < MAX_CAUSES; depth++) {
-            Arrays.stream(cause.getStackTrace()).filter(frame -> isUsers(frame, testClass)).limit(MAX_FRAMES).forEach(frames::add);
+            Arrays.stream(cause.getStackTrace()).filter(ofUser).limit(MAX_FRAMES).forEach(frames::add);
             cause = cause.getCause();
         }
         return frames;
