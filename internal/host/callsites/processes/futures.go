@@ -43,6 +43,7 @@ func (f *Futures) SeesReads() bool {
 
 // Probe adds the probes if the JVM has initialized their class.
 func (f *Futures) Probe(t Thread, stubs *hotspot.Stubs) {
+	f.memory.SmallBlocks = true // each restored run replays the search through all classes
 	err := f.memory.Visit(t.Memory, func() {
 		if f.vm == nil {
 			f.vm = hotspot.Attach(&f.memory, string(t.Maps()))

@@ -13,17 +13,21 @@ type Target interface {
 }
 
 const (
-	pageSize = 4096
-	// A visit ends after so many reads or pages, which only a cycle of pointers or a wrong length needs.
-	maxReads, maxPages = 20_000_000, 1 << 14
-	maxBytes           = 1 << 20
+	pageSize, smallBlock = 4096, 256
+	// A visit ends after so many reads or cached bytes, which only a cycle of pointers or a wrong length needs.
+	maxReads, maxCached = 20_000_000, 64 << 20
+	maxBytes            = 1 << 20
 )
 
 // Memory is that of one process. It can be used only inside Visit. The zero value is ready for use.
 type Memory struct {
+	// SmallBlocks makes it read less than a page at a time. That pays if a tape keeps the reads, and they are far apart.
+	// It must not change after the first visit.
+	SmallBlocks bool
+
 	target Target
-	pages  map[uint64]*[pageSize]byte
-	spare  []*[pageSize]byte
+	blocks map[uint64][]byte
+	spare  [][]byte
 	reads  int
 }
 
@@ -44,37 +48,46 @@ func (m *Memory) Visit(t Target, read func()) (err error) {
 func Fail(format string, args ...any) { panic(fmt.Errorf(format, args...)) }
 
 func (m *Memory) forget() {
-	for _, page := range m.pages {
-		m.spare = append(m.spare, page)
+	for _, block := range m.blocks {
+		m.spare = append(m.spare, block)
 	}
-	clear(m.pages)
+	clear(m.blocks)
 }
 
-// page returns nil for one that is not mapped.
-func (m *Memory) page(start uint64) *[pageSize]byte {
+func (m *Memory) blockSize() uint64 {
+	if m.SmallBlocks {
+		return smallBlock
+	}
+	return pageSize
+}
+
+// blockFrom returns the bytes from an address to the end of its block, or nil if it is not mapped.
+func (m *Memory) blockFrom(address uint64) []byte {
+	size := m.blockSize()
+	start := address &^ (size - 1)
 	m.reads++
-	if m.reads > maxReads || len(m.pages) > maxPages {
+	if m.reads > maxReads || uint64(len(m.blocks))*size > maxCached {
 		Fail("a structure in its memory does not end")
 	}
-	if page := m.pages[start]; page != nil {
-		return page
+	if block := m.blocks[start]; block != nil {
+		return block[address-start:]
 	}
 	if len(m.spare) == 0 {
-		m.spare = append(m.spare, new([pageSize]byte))
+		m.spare = append(m.spare, make([]byte, size))
 	}
-	page := m.spare[len(m.spare)-1]
-	if !m.target.Read(start, page[:]) {
+	block := m.spare[len(m.spare)-1]
+	if !m.target.Read(start, block) {
 		return nil
 	}
-	if m.pages == nil {
-		m.pages = map[uint64]*[pageSize]byte{}
+	if m.blocks == nil {
+		m.blocks = map[uint64][]byte{}
 	}
-	m.pages[start], m.spare = page, m.spare[:len(m.spare)-1]
-	return page
+	m.blocks[start], m.spare = block, m.spare[:len(m.spare)-1]
+	return block[address-start:]
 }
 
 // IsMapped reports whether an address can be read.
-func (m *Memory) IsMapped(address uint64) bool { return m.page(address&^(pageSize-1)) != nil }
+func (m *Memory) IsMapped(address uint64) bool { return m.blockFrom(address) != nil }
 
 // Bytes returns memory that is valid until the visit ends or writes.
 func (m *Memory) Bytes(address, size uint64) (b []byte) {
@@ -82,11 +95,11 @@ func (m *Memory) Bytes(address, size uint64) (b []byte) {
 		Fail("a length in its memory is too great")
 	}
 	for size > 0 {
-		page, offset := m.page(address&^(pageSize-1)), address%pageSize
-		if page == nil {
+		part := m.blockFrom(address)
+		if part == nil {
 			Fail("a pointer in its memory leads nowhere")
 		}
-		part := page[offset:min(pageSize, offset+size)]
+		part = part[:min(uint64(len(part)), size)]
 		if b == nil && uint64(len(part)) == size {
 			return part
 		}
@@ -117,7 +130,7 @@ func (m *Memory) CString(address uint64) string {
 	var size uint64
 	for ended := address == 0; !ended; {
 		var part []byte
-		part, _, ended = bytes.Cut(m.Bytes(address+size, pageSize-(address+size)%pageSize), []byte{0})
+		part, _, ended = bytes.Cut(m.Bytes(address+size, m.blockSize()-(address+size)%m.blockSize()), []byte{0})
 		size += uint64(len(part))
 	}
 	return string(m.Bytes(address, size))

@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -15,6 +16,15 @@ func (p *twoPages) Read(address uint64, b []byte) bool {
 
 func (p *twoPages) Write(address uint64, b []byte) bool {
 	return copy(p[address-pageSize:], b) == len(b)
+}
+
+func TestSmallBlocksReadTheSameBytes(t *testing.T) {
+	var target twoPages
+	text := strings.Repeat("abc", smallBlock)
+	copy(target[pageSize-smallBlock-1:], text)
+	for _, m := range []*Memory{{}, {SmallBlocks: true}} {
+		assert.NoError(t, m.Visit(&target, func() { assert.Equal(t, text, m.CString(2*pageSize-smallBlock-1)) }))
+	}
 }
 
 func TestWrongContentEndsOnlyTheVisit(t *testing.T) {
