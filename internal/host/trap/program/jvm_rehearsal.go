@@ -71,9 +71,10 @@ func (j *JVM) rehearses() bool {
 	return j.canShare() && !slices.ContainsFunc(j.userOptions(), maySteerCompiler) && !j.maySetReadOnce()
 }
 
-// rehearsalOptions scale down the thresholds that clientScale has raised.
+// rehearsalOptions scale down the thresholds that clientScale has raised. Each compilation would wake a second compiler thread
+// in vain, and each restored run would replay that.
 func rehearsalOptions() []string {
-	options := []string{"-Dzoobreak.internal.rehearse", "-XX:CompileCommand=quiet"}
+	options := []string{"-Dzoobreak.internal.rehearse", "-XX:CICompilerCount=1", "-XX:CompileCommand=quiet"}
 	for _, group := range append(slices.Clone(rehearsed), perRequest) {
 		scale := group.calls / (usualInvocations * clientScale)
 		for _, name := range group.names {
