@@ -288,6 +288,22 @@ func realPath(name string) string {
 
 var inTemp = regexp.MustCompile(`(?:^|[^\w./-]|^-\w+)(` + TempDir + `/[^/\s:;,'"]+)`)
 
+// namesInTemp returns what inTemp finds. Each run asks, and the pattern is slow, so it sees only some entries of a class path.
+func namesInTemp(text string) (all []string) {
+	for i, entry := range strings.Split(text, ":") {
+		if !strings.Contains(entry, TempDir+"/") {
+			continue
+		}
+		if i > 0 { // the pattern treats the beginning of the text differently
+			entry = ":" + entry
+		}
+		for _, m := range inTemp.FindAllStringSubmatch(entry, -1) {
+			all = append(all, m[1])
+		}
+	}
+	return all
+}
+
 // exposed returns the entries of the host's /tmp that exist and that the texts name. The private /tmp hides all others,
 // but a program must still find its own files if they are kept there.
 func exposed(texts []string, dir string) (all []string) {
@@ -307,15 +323,12 @@ func exposed(texts []string, dir string) (all []string) {
 		if whole := filepath.Join(dir, text); strings.HasPrefix(text, "..") {
 			text = whole
 		}
-		if !strings.Contains(text, TempDir+"/") { // each run asks, and the pattern is slow
-			continue
-		}
 		if rest, ok := strings.CutPrefix(text, TempDir+"/"); ok { // its name may have blanks
 			first, _, _ := strings.Cut(rest, "/")
 			add(TempDir + "/" + cmp.Or(first, "\x00"))
 		}
-		for _, m := range inTemp.FindAllStringSubmatch(text, -1) {
-			add(m[1])
+		for _, name := range namesInTemp(text) {
+			add(name)
 		}
 	}
 	return all
