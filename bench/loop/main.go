@@ -108,13 +108,9 @@ func (c *comparison) compare(r row) error {
 		if !c.only.MatchString(m.name) {
 			continue
 		}
-		before, err := c.measureBefore(m)
+		before, after, err := c.measure(m, r)
 		if err != nil {
-			return fmt.Errorf("%s, before: %w", m.name, err)
-		}
-		after, err := m.measure(c.after)
-		if err != nil {
-			return fmt.Errorf("%s, after: %w", m.name, err)
+			return err
 		}
 		sizes := fmt.Sprintf("%d, then %d", before.Exit, after.Exit)
 		if before.Exit != after.Exit {

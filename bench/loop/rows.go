@@ -20,6 +20,8 @@ const oneWorker = "-zoobreak.workers=1"
 type row struct {
 	cases []benchCase
 	sum   string // the name of their sum; empty if that means nothing
+	// seconds is the least CPU time over which the older checkout is measured in each case. Those must pass, and may be repeated.
+	seconds float64
 }
 
 type benchCase struct {
@@ -42,14 +44,14 @@ func rows(before *checkout) map[string]row {
 	}
 	return map[string]row{
 		"lock":     {cases: []benchCase{{"a busy lock, to its report", findLostUpdate}}},
-		"mistakes": {mistakes, "**all mistakes**"},
+		"mistakes": {cases: mistakes, sum: "**all mistakes**"},
 		"redis":    {cases: []benchCase{{"Redis, the hunt", findLostWrite}, {"Redis, the replay after the fix", replayAfterFix}}},
 		"java":     {cases: tutorialCases()},
 		"module":   {cases: []benchCase{{"the first run of five tests in Java", firstRunOfModule}}},
-		"curator":  {curatorCases(before), "**all mistakes of bench/curator**"},
-		"services": {cases: serviceCases(before)},
-		"passing":  {passing, "**all correct recipes**"},
-		"correct":  {correctCases(before), "**all correct tests**"},
+		"curator":  {cases: curatorCases(before), sum: "**all mistakes of bench/curator**"},
+		"services": {cases: serviceCases(before), seconds: 240},
+		"passing":  {cases: passing, sum: "**all correct recipes**"},
+		"correct":  {cases: correctCases(before), sum: "**all correct tests**"},
 		"build":    {cases: []benchCase{coldBuild("the command", zoobreak), coldBuild("a user's test", lockTest)}},
 	}
 }
