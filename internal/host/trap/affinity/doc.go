@@ -2,6 +2,7 @@
 //
 // Only one of their threads runs at a time, but at each trapped call two are runnable for a moment. The kernel then moves one to
 // another processor, whose caches are cold, and starts new threads there too. Programs see a simulated affinity, so no result depends on this.
+// A checker sees the real one.
 //
 // Owns: when this process is pinned.
 //

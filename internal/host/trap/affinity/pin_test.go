@@ -30,7 +30,12 @@ func TestAProcessIsPinnedWhileItHasNoCompetitor(t *testing.T) {
 	require.NoError(t, child.Start())
 	defer child.Wait()
 	defer child.Process.Kill()
-	_, unlisted := os.Stat("/proc/thread-self/children") // an option of the kernel
+	pid := child.Process.Pid
+	requireChildHas := func(processors int) {
+		if _, err := os.Stat("/proc/thread-self/children"); err == nil { // an option of the kernel
+			require.Equal(t, processors, processorsOf(t, pid))
+		}
+	}
 
 	var p Pin
 	defer p.Release()
@@ -38,16 +43,15 @@ func TestAProcessIsPinnedWhileItHasNoCompetitor(t *testing.T) {
 		p.decide(time.Second, time.Second)
 		require.Equal(t, 1, processorsOf(t, 0))
 	}
-	if unlisted == nil {
-		require.Equal(t, 1, processorsOf(t, child.Process.Pid))
-	}
-	Share(child.Process.Pid)
-	require.Equal(t, 1, processorsOf(t, child.Process.Pid))
+	requireChildHas(1)
+	pinned, _ := maskOf(0)
 
 	p.decide(time.Second, 2*time.Second)
 	require.Equal(t, all, processorsOf(t, 0))
-	if unlisted != nil {
-		Share(child.Process.Pid)
-	}
-	require.Equal(t, all, processorsOf(t, child.Process.Pid))
+	requireChildHas(all)
+
+	pinned.applyTo(pid)
+	require.Equal(t, 1, processorsOf(t, pid))
+	Share(pid)
+	require.Equal(t, all, processorsOf(t, pid))
 }
