@@ -56,7 +56,7 @@ BENCH_PACKAGES = $(shell go list -f '{{range .TestGoFiles}}{{$$.Dir}}/{{.}} {{en
 	sed 's|$(CURDIR)/|./|g' | xargs grep -l '^func Benchmark' | xargs -r -n 1 dirname | sort -u)
 
 # The commit that make last-release compares with.
-LAST_RELEASE = 687fb83c
+LAST_RELEASE = 7be64f90
 
 # The oldest Go release that go.mod allows. The go command downloads it.
 OLDER = go1.25.8

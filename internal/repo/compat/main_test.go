@@ -54,6 +54,9 @@ var releases = []*release{
 	{commit: "687fb83c", samples: "687fb83c", processes: true, libraries: true, hunts: map[string][]string{
 		"assert-always": {"handoff.yaml"}, "within": {"lease.yaml"}, "eventually": {"resolver.yaml"},
 	}},
+	{commit: "7be64f90", samples: "7be64f90", processes: true, libraries: true, hunts: map[string][]string{
+		"attempt": {"beat.yaml"}, "process-crash": {"starter.yaml"}, "background-crash": {"watcher.yaml"},
+	}},
 }
 
 // forEachRelease runs a parallel subtest for each.

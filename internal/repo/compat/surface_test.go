@@ -112,7 +112,7 @@ func routes(t *testing.T, tree string) (all []string) {
 
 // names lists rule ids and everything else that a plan, a flag or an acceptance refers to by name.
 func names(z cli) (all []string) {
-	for _, kind := range []string{"scenarios", "workloads", "recipes", "lessons", "bugs", "faults", "triggers", "checkers", "rules", "knobs"} {
+	for _, kind := range []string{"scenarios", "workloads", "recipes", "lessons", "bugs", "faults", "triggers", "checkers", "rules", "knobs", "patterns", "settings", "warnings"} {
 		for _, item := range decodeLines[struct{ Name string }](z.t, z.run("list", kind, "--json")) {
 			all = append(all, "name "+kind+" "+item.Name)
 		}

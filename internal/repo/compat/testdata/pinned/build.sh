@@ -1,7 +1,7 @@
 #!/bin/sh
 # Builds the pinned programs in the current directory, and two images in the format of docker save.
 set -eu
-for program in calls checkout endings notes rules store steps web; do
+for program in calls checkout endings notes odd rules store steps web; do
 	cc -O1 -static -nostdlib -ffreestanding -fno-stack-protector -o $program $program.c
 done
 cp rules python3 # only its name matters

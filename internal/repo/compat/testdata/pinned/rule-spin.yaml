@@ -1,0 +1,3 @@
+roles:
+  - {name: user, command: ./odd spin}
+duration: 45s
