@@ -1,5 +1,7 @@
 package history
 
+import "github.com/zoobreak/zoobreak/internal/histories/recorded"
+
 // Warning is a reason to doubt a test, or something that went wrong without breaking a rule. It changes no verdict.
 type Warning struct {
 	Kind WarningKind `json:"kind"`
@@ -9,6 +11,8 @@ type Warning struct {
 	Message string `json:"message"`          // one sentence, about the first occurrence
 	Remedy  string `json:"remedy,omitempty"` // what the user can do, in the imperative
 	Rule    string `json:"rule,omitempty"`   // of OptionalRuleBroken, whose Subject is the signature
+	// Level, if set, is the least level of the setting strict that fails on this warning. Otherwise its kind decides that.
+	Level recorded.StrictLevel `json:"level,omitempty"`
 }
 
 // WarningKind is the kind of a Warning.

@@ -17,7 +17,12 @@ type Warning struct {
 
 // Lines returns the warning for a terminal or a log. The first line lacks the word "warning".
 func (w Warning) Lines() []string {
-	about := fmt.Sprintf("  Kind:     %s (%s)", oneLine(string(w.Kind)), warnings.GroupOf(w.Kind).Phrase())
+	group := warnings.GroupOf(w.Kind)
+	weight := group.Phrase()
+	if group == warnings.MayBeBug && warnings.LevelOf(w.Warning) == warnings.Level2 {
+		weight += "; fails only with strict=2"
+	}
+	about := fmt.Sprintf("  Kind:     %s (%s)", oneLine(string(w.Kind)), weight)
 	if w.Scenario != "" {
 		about += ", in " + oneLine(w.Scenario)
 	}

@@ -26,8 +26,6 @@ type moduleMethods struct {
 	Limits patterns.Limits
 	// Thorough adds the patterns of that switch.
 	Thorough bool
-	// Strict makes a finding of each doubt.
-	Strict bool
 	// Threads adds slow threads to the first run of each seed.
 	Threads bool
 	// Expected, if set, selects the findings that the test expects.

@@ -74,7 +74,7 @@ func (set *CheckerSet) checkHistory(log *history.Log, out *outcome.Outcome) (che
 			x.Reason = ""
 		}
 		switch {
-		case isOptional && !set.scenario.AllChecks:
+		case isOptional && !(set.scenario.AllChecks && marked.InAllChecks()):
 			unasked = append(unasked, x)
 		case !complete && len(x.Findings)+len(x.Excused) == 0:
 		case set.mayLackPremise(c) && x.Verdict != outcome.Pass && x.Verdict != outcome.Fail:
@@ -83,6 +83,14 @@ func (set *CheckerSet) checkHistory(log *history.Log, out *outcome.Outcome) (che
 		}
 	}
 	return checks, unasked
+}
+
+// byNewOptionalChecker reports whether a finding is of an optional checker that "checks: all" does not cover.
+func (set *CheckerSet) byNewOptionalChecker(f outcome.Finding) bool {
+	return slices.ContainsFunc(slices.Concat(set.own, set.service), func(c checkers.Checker) bool {
+		marked, isOptional := c.(optional.Checker)
+		return isOptional && marked.Name() == f.Checker && !marked.InAllChecks()
+	})
 }
 
 // examineCutShort runs a test's own checker on a run that ended early. It may rely on a whole run, so its panic is no failure.

@@ -5,6 +5,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/view"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 )
 
@@ -16,11 +17,9 @@ func (s *Scenario) newView(p *Plan) *view.View {
 	return runner.NewView(s.commandsForRunner(), s.System, p.rules(), c)
 }
 
-const outdatedCache history.WarningKind = "outdated-cache"
-
 func cacheWarning(cache, detail string) history.Warning {
 	return history.Warning{
-		Kind: outdatedCache, Subject: cache,
+		Kind: warnings.OutdatedCache, Subject: cache,
 		Message: cache + " may contain a time of this machine, and files look older in a run, so a program may take it for up to date" + detail,
 		Remedy:  "if it is a cache, delete or rebuild it",
 	}

@@ -48,13 +48,14 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.
 // describeRun adds what the scenario and the plan say about a run.
 func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	s, p := set.scenario, set.plan
-	run.Seed, run.Rules, run.Strict = p.Seed, p.rules(), private.Of(s).Strict
+	run.Seed, run.Rules, run.Strict = p.Seed, p.rules(), private.Of(s).Settings.Strict
 	run.Checkers, run.NeedData = set.All(), set.needData
 	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands
 	run.Tests = set.scenario.testClients(set.plan)
 	run.Beyond, run.Lasting = p.Beyond, len(p.Lasting) > 0
 	run.BrokenChecker = s.brokenSource() != nil
 	run.ReusedVersion, run.NarrowWindow = set.byReusedVersion(log), set.byNarrowWindow()
+	run.NewRule = set.byNewOptionalChecker
 	for _, c := range set.own {
 		run.Custom = append(run.Custom, c.Name())
 	}
@@ -64,7 +65,7 @@ func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 }
 
 // closeLedger must follow the last warning that is added to an outcome.
-func (s *Scenario) closeLedger(out *outcome.Outcome) { judge.Close(out, private.Of(s).Strict) }
+func (s *Scenario) closeLedger(out *outcome.Outcome) { judge.Close(out, private.Of(s).Settings.Strict) }
 
 func noteUnchecked(out *outcome.Outcome, notes ...outcome.Unchecked) {
 	for _, note := range notes {

@@ -27,7 +27,7 @@ func (m moduleMethods) Apply(s *Scenario, x settings.Resolved) error {
 	for _, kind := range x.Without {
 		s.Without(fault.Kind(kind))
 	}
-	own.Strict, own.Limits.LongestOutage = x.Strict, clock.Span(x.LongestOutage)
+	own.Limits.LongestOutage = clock.Span(x.LongestOutage)
 	s.Date, s.AllChecks, s.GuestChecks.Strict = x.Date, x.AllChecks, x.KnownDefects || x.Expect != ""
 	if x.Expect != "" {
 		own.Expected = verdict.Pattern(x.Expect).Selects
@@ -82,7 +82,7 @@ func (m moduleMethods) Begin(s *Scenario, built settings.Settings) {
 func (m moduleMethods) Asked(s *Scenario) settings.Settings {
 	asked := m.Settings.Settings
 	asked.Date, asked.AllChecks = s.Date, s.AllChecks
-	asked.Strict, asked.LongestOutage = m.Strict, time.Duration(m.Limits.LongestOutage)
+	asked.LongestOutage = time.Duration(m.Limits.LongestOutage)
 	asked.KnownDefects = asked.KnownDefects || s.GuestChecks.Strict && asked.Expect == ""
 	return asked
 }

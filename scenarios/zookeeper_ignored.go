@@ -5,12 +5,11 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // This file warns of the knobs and modes of a plan that have no effect in its scenario.
-
-const settingIgnored history.WarningKind = "setting-ignored"
 
 // serverSort is a set of the kinds of servers that a scenario can have.
 type serverSort int
@@ -103,7 +102,7 @@ func (sort serverSort) whyIgnored() string {
 func (s *Scenario) ignoredSettings(p *Plan) (all []history.Warning) {
 	warn := func(name string, ignored bool, why string) {
 		if ignored {
-			all = append(all, history.Warning{Kind: settingIgnored, Subject: name, Message: name + " has no effect: " + why, Remedy: "remove it"})
+			all = append(all, history.Warning{Kind: warnings.SettingIgnored, Subject: name, Message: name + " has no effect: " + why, Remedy: "remove it"})
 		}
 	}
 	k, m, sort := p.Knobs, p.Modes, s.serverSort(p)
@@ -126,7 +125,7 @@ func (s *Scenario) ignoredSettings(p *Plan) (all []history.Warning) {
 	isOlder := p.rules().ShortSessions && (cmp.Or(s.sessions.least, k.MinSession) != k.MinSession || cmp.Or(s.sessions.most, k.MaxSession) != k.MaxSession)
 	if isOlder {
 		all = append(all, history.Warning{
-			Kind: settingIgnored, Subject: "limits of sessions", Message: "the test's limits of session timeouts do not apply to a plan of an engine before 11",
+			Kind: warnings.SettingIgnored, Subject: "limits of sessions", Message: "the test's limits of session timeouts do not apply to a plan of an engine before 11",
 			Remedy: "hunt again for a new plan, or raise the engine in this one",
 		})
 	}

@@ -9,14 +9,9 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
-)
-
-// The warnings about what only the test's own goroutine can do, and a program has tried.
-const (
-	programSkipped  history.WarningKind = "program-skipped"
-	propertyDropped history.WarningKind = "property-dropped"
 )
 
 // dropped has the properties that were made during the current run of this worker. It is nil until the worker serves.
@@ -49,7 +44,7 @@ func takeDropped() []properties.Property {
 func (a *assertions) warnOfPrograms(end *history.End) {
 	for _, p := range takeDropped() {
 		end.Warnings = append(end.Warnings, history.Warning{
-			Kind: propertyDropped, Subject: p.Name,
+			Kind: warnings.PropertyDropped, Subject: p.Name,
 			Message: fmt.Sprintf("%s %q: tested nothing, because a program has made this option, and the hunt never got it", p.Kind, p.Name),
 			Remedy:  "pass it to Hunt, after the program; a program states its own conditions with p.Eventually and t.Error",
 		})
@@ -57,7 +52,7 @@ func (a *assertions) warnOfPrograms(end *history.End) {
 	if a.takeSkip() {
 		message, _ := describeLog(a.readLog())
 		end.Warnings = append(end.Warnings, history.Warning{
-			Kind: programSkipped, Message: "a program has skipped the test: " + cmp.Or(message, "it has called t.SkipNow"),
+			Kind: warnings.ProgramSkipped, Message: "a program has skipped the test: " + cmp.Or(message, "it has called t.SkipNow"),
 			Remedy: "call t.Skip before the hunt; in a program it ends one goroutine, whose checks are then not made",
 		})
 	}
@@ -66,7 +61,7 @@ func (a *assertions) warnOfPrograms(end *history.End) {
 // skipIfAsked skips a test without findings if a program has asked for that. All its seeds have run, so that hides nothing.
 func (h *hunt) skipIfAsked(s campaign.Summary) {
 	h.t.Helper()
-	if i := slices.IndexFunc(s.Warnings, func(w reports.Warning) bool { return w.Kind == programSkipped }); i >= 0 && !h.t.Failed() {
+	if i := slices.IndexFunc(s.Warnings, func(w reports.Warning) bool { return w.Kind == warnings.ProgramSkipped }); i >= 0 && !h.t.Failed() {
 		h.t.Skip("zootest: " + printable.Line(s.Warnings[i].Message))
 	}
 }

@@ -12,7 +12,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/warnings"
@@ -62,7 +61,7 @@ func (h *hunt) warnOfRace(f *outcome.Finding) {
 	}
 	h.warn(w)
 	fmt.Println(printable.Lines(f.Detail))
-	if private.Of(h.scenario).Strict {
+	if h.settings.Strict != warnings.Lax {
 		h.t.Error("zootest: the test is strict, and that race may be a bug")
 	}
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -159,6 +158,6 @@ func (h *hunt) admitSettings() {
 		h.warn(reports.Warning{Warning: w})
 	}
 	if h.settings.Has(settings.Threads) && h.scenario.HasInProcessGuests() && !guest.Exact {
-		h.warn(regression.Warning(warnings.SettingIgnored, "threads", "SlowThreads delays no goroutine under plain go test: run this test with zoobreak test"))
+		h.warnOfLostMode("threads", "SlowThreads delays no goroutine under plain go test: run this test with zoobreak test")
 	}
 }

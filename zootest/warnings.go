@@ -21,6 +21,9 @@ func (h *hunt) warn(all ...reports.Warning) {
 	}
 	for _, w := range h.test.Shown(all...) {
 		showWarning(h.t, regression.WarningLines(w, h.settings.Verbose)...)
+		if warnings.FailsOutsideRuns(w.Warning, h.settings.Strict) {
+			h.t.Errorf("zootest: %s", warnings.WhyItFails(w.Kind))
+		}
 	}
 }
 
@@ -54,5 +57,10 @@ func (h *hunt) warnOfFile() {
 // warnOfStockRuntime is an Option.
 func warnOfStockRuntime(h *hunt) {
 	const text = "Pauses, Kills, Clocks and Slowness are left out under plain go test: run this test with zoobreak test to get them for your clients"
-	h.warn(regression.Warning(warnings.SettingIgnored, "faults of clients", text))
+	h.warnOfLostMode("faults of clients", text)
+}
+
+// warnOfLostMode keeps the kind under which released tests accept it.
+func (h *hunt) warnOfLostMode(subject, text string) {
+	h.warn(reports.Warning{Warning: history.Warning{Kind: warnings.SettingIgnored, Subject: subject, Message: text, Level: warnings.Level2}})
 }

@@ -3,8 +3,8 @@ package main
 import (
 	"strings"
 
-	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -13,11 +13,6 @@ const endsEarlyMarker, warningMarker = "ends within 2 s, before most faults", "t
 
 // pytestWarningMarker is what the plugin for pytest declares.
 const pytestWarningMarker = "pytest warns: "
-
-const (
-	endsEarly   history.WarningKind = "ends-early"
-	testDiffers history.WarningKind = "test-differs"
-)
 
 // readMarkers turns them into warnings, and keeps a pass from listing them as the user's assertions.
 func (t *frameworkTest) readMarkers(s campaign.Summary) {
@@ -28,11 +23,11 @@ func (t *frameworkTest) readMarkers(s campaign.Summary) {
 		}
 		switch {
 		case warns:
-			t.result.warn(testDiffers, text, "%s", text)
+			t.result.warn(warnings.TestDiffers, text, "%s", text)
 		case a.Name != endsEarlyMarker:
 			continue
 		case 2*a.True > s.Runs*t.scenario.Clients:
-			t.result.warn(endsEarly, "", "%s %s; repeat its work for ten seconds or more", t.test.name, a.Name)
+			t.result.warn(warnings.EndsEarly, "", "%s %s; repeat its work for ten seconds or more", t.test.name, a.Name)
 		}
 		if s.Scope != nil {
 			private.Of(s.Scope).Forget(s.Scope, a)

@@ -79,11 +79,14 @@ func (r *testResult) warn(kind history.WarningKind, subject, format string, args
 	r.pending = append(r.pending, regression.Warning(kind, subject, format, args...))
 }
 
-// showWarnings adds the pending ones that the test does not accept.
+// showWarnings adds the pending ones that the test does not accept. A strict test may fail on them.
 func (r *testResult) showWarnings(t *regression.Test) {
 	for _, w := range t.Shown(r.pending...) {
 		r.Warnings = append(r.Warnings, strings.Join(regression.WarningLines(w, t.Verbose), "\n"))
 		r.Typed = append(r.Typed, typedWarning{w, warnings.GroupOf(w.Kind)})
+		if r.Verdict == testPassed && warnings.FailsOutsideRuns(w.Warning, settingsOf(t.Scenario).Strict) {
+			r.conclude(testFailed, "%s: %s", warnings.WhyItFails(w.Kind), w.Message)
+		}
 	}
 	r.pending = nil
 }

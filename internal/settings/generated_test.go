@@ -44,6 +44,12 @@ func TestGeneratedNamesForPytest(t *testing.T) {
 	for _, r := range Rows {
 		code += fmt.Sprintf("    %q: (\n        %q, %q),\n", r.Name, r.Form(), strings.ReplaceAll(r.Usage(), "%", "%%"))
 	}
+	code += "}\n# The numbers that some switches take.\nLEVELS = {\n"
+	for _, r := range Rows {
+		if levels := r.Levels(); levels != nil {
+			code += fmt.Sprintf("    %q: %s,\n", r.Name, strings.ReplaceAll(fmt.Sprint(levels), " ", ", "))
+		}
+	}
 	requireGenerated(t, "../../cmd/zoobreak/packages/python/zoobreak/_table.py", code+"}\n")
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // Source says where a value comes from. A later source overrides an earlier one.
@@ -34,7 +35,7 @@ type Entry struct {
 
 // Ignored returns the warning for an entry that has no effect.
 func (e Entry) Ignored(why string) history.Warning {
-	return history.Warning{Kind: "setting-ignored", Subject: e.Name, Message: e.Spelling + " is ignored: " + why}
+	return history.Warning{Kind: warnings.SettingIgnored, Subject: e.Name, Message: e.Spelling + " is ignored: " + why}
 }
 
 // Error is an entry that is invalid, or that does not apply to its test.

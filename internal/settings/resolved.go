@@ -1,7 +1,7 @@
 package settings
 
 import (
-	"strconv"
+	"cmp"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -33,7 +33,7 @@ func (x Resolved) Origin(name string) Entry {
 }
 
 // Changes returns the entries that have changed a setting with one of the effects, from the given source on. The names
-// of a list are joined, and a switch is true or false.
+// of a list are joined, and a switch is true, false or one of its levels.
 func (x Resolved) Changes(effects Effects, from Source) (all []Entry) {
 	for _, t := range x.taken {
 		if !t.changes || t.affects&effects == 0 || t.Source < from {
@@ -41,9 +41,9 @@ func (x Resolved) Changes(effects Effects, from Source) (all []Entry) {
 		}
 		row, _ := Find(t.Name)
 		switch v := row.field(new(Settings)).(type) {
-		case toggle:
+		case toggle, strictness:
 			_ = v.set(t.Value) // it was taken
-			t.Value = strconv.FormatBool(*v.to)
+			t.Value = cmp.Or(v.String(), "false")
 		case names:
 			if last := len(all) - 1; last >= 0 && all[last].Name == t.Name {
 				all[last].Value += "," + t.Value

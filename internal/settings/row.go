@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // Row describes one setting.
@@ -83,6 +85,14 @@ func within[T int | time.Duration](x, least, most T) T { return max(least, min(x
 
 // IsSwitch reports whether the name alone turns the setting on.
 func (r Row) IsSwitch() bool { return r.Form() == "" }
+
+// Levels returns the numbers that a switch takes, if it has several. The first means the same as true.
+func (r Row) Levels() []int {
+	if _, has := r.field(new(Settings)).(strictness); has {
+		return []int{int(warnings.Level1), int(warnings.Level2)}
+	}
+	return nil
+}
 
 // IsList reports whether values add up, instead of replacing each other.
 func (r Row) IsList() bool {

@@ -1,6 +1,10 @@
 package settings
 
-import "time"
+import (
+	"time"
+
+	"github.com/zoobreak/zoobreak/internal/warnings"
+)
 
 // Settings is all that a test has asked for, apart from its programs. A zero field leaves the default.
 type Settings struct {
@@ -15,10 +19,11 @@ type Settings struct {
 	LongestOutage time.Duration
 	NoFaults      bool
 
-	Strict, AllChecks, KnownDefects bool
-	TimeLimit                       time.Duration
-	Accept                          []string
-	Expect                          string
+	Strict                  warnings.Level
+	AllChecks, KnownDefects bool
+	TimeLimit               time.Duration
+	Accept                  []string
+	Expect                  string
 
 	Seeds                  string // a range, one branching seed, or NoSeeds
 	For                    time.Duration
@@ -105,9 +110,9 @@ var Rows = []Row{
 		field:   func(s *Settings) value { return toggle{&s.NoFaults} },
 	},
 	{
-		Name: "strict", Help: "fail on each warning that may be a bug",
+		Name: "strict", Help: "fail on each warning that may be a bug; 2 adds newer ones, and modes that cannot work", sample: "2",
 		Affects: Verdict, MoreIsHarsher: true,
-		field: func(s *Settings) value { return toggle{&s.Strict} },
+		field: func(s *Settings) value { return strictness{&s.Strict} },
 	},
 	{
 		Name: "checks", Help: "with all, the optional rules give findings instead of warnings",

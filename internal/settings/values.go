@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -84,6 +85,34 @@ func (v choice) String() string {
 		return v.on
 	}
 	return ""
+}
+
+// strictness is a switch with a further level. Level 1 prints as "true", as stored findings have it.
+type strictness struct{ to *warnings.Level }
+
+func (strictness) form() string  { return "" }
+func (v strictness) size() int64 { return int64(*v.to) }
+
+func (v strictness) set(text string) error {
+	var on bool
+	switch {
+	case text == "2":
+		*v.to = warnings.Level2
+	case toggle{&on}.set(text) != nil:
+		return mustBe("0, 1 or 2, or true or false")
+	case on:
+		*v.to = warnings.Level1
+	default:
+		*v.to = warnings.Lax
+	}
+	return nil
+}
+
+func (v strictness) String() string {
+	if *v.to == warnings.Level1 {
+		return "true"
+	}
+	return unlessZero(*v.to)
 }
 
 // span is a time. If most is 0, it has no upper limit.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // Pattern selects findings, to accept or to expect them. It is a pattern of outcome.Matches, which a class may follow as reports
@@ -97,7 +98,7 @@ func HidesBug(patterns []string, f outcome.Finding) bool {
 // HiddenBug returns the warning about such a finding.
 func HiddenBug(f outcome.Finding) history.Warning {
 	return history.Warning{
-		Kind:    "bug-accepted",
+		Kind:    warnings.BugAccepted,
 		Subject: f.Signature,
 		Message: fmt.Sprintf("the acceptance of all of %s hides a bug: %q", f.Rule, f.Signature),
 		Remedy:  fmt.Sprintf("if you mean to accept this bug, give its signature; to accept only limitations, write %q", OfClass(f.Rule, outcome.Limitation)),

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // Result is what is known of one thing that was tested: a scenario, a saved plan, or a hunt as a whole.
@@ -120,7 +121,7 @@ func (r Result) decide(object objector) {
 		object(Fail, Violation, rule+" is violated")
 	}
 	for _, kind := range r.Warned {
-		object(Fail, StrictWarning, fmt.Sprintf("the test is strict, and the warning %s may be a bug", kind))
+		object(Fail, StrictWarning, warnings.WhyItFails(kind))
 	}
 	if r.Missing > 0 {
 		object(Undecided, Incomplete, fmt.Sprintf("runs without a result: %d", r.Missing))

@@ -13,7 +13,7 @@ type Group string
 
 // The groups.
 const (
-	// MayBeBug: the program did something that may be wrong. A strict test fails.
+	// MayBeBug: the program did something that may be wrong.
 	MayBeBug Group = "may-be-a-bug"
 	// Weakens: the test proves less than it seems to.
 	Weakens Group = "weakens-the-test"
@@ -28,6 +28,7 @@ func (g Group) Phrase() string { return strings.ReplaceAll(string(g), "-", " ") 
 type Row struct {
 	Kind    history.WarningKind
 	Group   Group
+	FailsAt Level  // the least level of strict that fails on it, or Lax if none does
 	Title   string // a few words, which also head the finding that a strict test makes of it
 	Meaning string
 	Remedy  string // for the kind as a whole; each warning has a more specific one

@@ -44,9 +44,12 @@ func TestPatternsThatAcceptAWarning(t *testing.T) {
 	}
 }
 
-func TestEachKindInTheSourceHasARow(t *testing.T) {
-	declaration := regexp.MustCompile(`(?:WarningKind = |w\.Kind[\w., ]* = |history\.Warning\{+\s*Kind:\s+)"([^"]+)"`)
-	kinds := 0
+// spelledKind matches the declaration of a kind, and a literal in the place of one.
+var spelledKind = regexp.MustCompile(`(?:WarningKind(?: = |\()|\bw\.Kind[\w., ]* [!=]?= |\bWarning\{+\s*Kind:\s+|\b[wW]arn(?:ing|Now)?\((?:t, |os\.Stderr, |c\.ErrOrStderr\(\), )?)"([a-z-]+)"`)
+
+func TestKindsAreDeclaredOnlyWithTheTable(t *testing.T) {
+	declaring := []string{"../../internal/warnings/kinds.go", "../../history/warning.go"} // the second has released names
+	declared := 0
 	require.NoError(t, filepath.WalkDir("../..", func(file string, _ os.DirEntry, err error) error {
 		if err != nil || filepath.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") {
 			return nil // other tests may remove their files meanwhile
@@ -55,12 +58,13 @@ func TestEachKindInTheSourceHasARow(t *testing.T) {
 		if !strings.Contains(string(source), "Warning") {
 			return nil
 		}
-		for _, match := range declaration.FindAllSubmatch(source, -1) {
+		for _, match := range spelledKind.FindAllSubmatch(source, -1) {
 			_, found := warnings.Find(history.WarningKind(match[1]))
 			assert.True(t, found, "%s: add a row for %s to table.go", file, match[1])
-			kinds++
+			assert.Contains(t, declaring, filepath.ToSlash(file), "use the constant for %s", match[1])
+			declared++
 		}
 		return nil
 	}))
-	assert.Greater(t, kinds, 50)
+	assert.Len(t, warnings.Rows(), declared)
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
@@ -128,7 +129,7 @@ func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	h := &hunt{Config: c, firstRun: map[string]int{}, summary: newSummary(c.Accept)}
 	h.variants, h.accepted = newVariantSearch(c.Pool), map[string][]Found{}
 	h.runner = newSeeds(&h.Config)
-	h.summary.strict = c.strictOnes()
+	h.summary.strict, h.summary.strict2 = c.strictOnes(warnings.Level1), c.strictOnes(warnings.Level2)
 	h.summary.expect(c.names(), c.Expected, c.Strategy != "")
 	err := h.discover(ctx, start)
 	if err == nil && len(h.seen) == 0 {

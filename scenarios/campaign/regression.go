@@ -50,7 +50,7 @@ func newRegression(p *scenarios.Plan, record *Record, stored *neighbors.Stored, 
 		asSaved.Scenario = stored.Original.Scenario
 	}
 	g := &regression{Options: o, plan: p, record: record, edited: record != nil && record.Edited(p) && record.Edited(&asSaved)}
-	g.strict = o.Scenario != nil && private.Of(o.Scenario).Strict
+	g.strict = o.Scenario != nil && private.Of(o.Scenario).Settings.Strict != 0
 	if !g.edited { // otherwise the rate and the original are those of another plan
 		g.stored = stored
 	}

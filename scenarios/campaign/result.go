@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/readset"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
@@ -56,6 +57,7 @@ type Program struct {
 
 	ExpectedBy map[string][]string `json:"expected_by,omitempty"` // Expects, by scenario
 	Strict     []string            `json:"strict,omitempty"`      // the scenarios with that setting
+	Strict2    []string            `json:"strict_2,omitempty"`    // those of them at level 2
 }
 
 // Fingerprint tells scenarios of the same names apart, by their tiers and their first plans: a file
@@ -198,7 +200,7 @@ func Begin(c Config, version, revision string) *Result {
 		r.Program.Scenarios = append(r.Program.Scenarios, s.Name)
 		r.Program.Expects = append(r.Program.Expects, c.Expected[s.Name]...)
 	}
-	r.Program.Strict = c.strictOnes()
+	r.Program.Strict, r.Program.Strict2 = c.strictOnes(warnings.Level1), c.strictOnes(warnings.Level2)
 	r.Program.Plans, r.Program.Schedule = Fingerprint(c.Scenarios...), c.Schedule
 	if c.Strategy != "" {
 		r.Program.Start = fmt.Sprintf("seed %d, split by %d", c.From, max(c.Shard.Of, 1))
@@ -313,7 +315,7 @@ func (x *Run) addFurtherRuns(r seedResult) {
 // the runs, not that of shrinking and repeating.
 func (r *Result) Summary() Summary {
 	s := newSummary(r.Program.Accept)
-	s.strict = r.Program.Strict
+	s.strict, s.strict2 = r.Program.Strict, r.Program.Strict2
 	s.expect(r.Program.Scenarios, r.expectedBy(), r.Program.Strategy != "")
 	for _, x := range r.Runs {
 		s.add(x, r.Program.Accept)

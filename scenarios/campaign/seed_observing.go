@@ -53,7 +53,7 @@ func (c *Config) addObserved(r *seedResult, o observation) {
 		shared.Seen = append(shared.Seen, sightOf(f))
 		if c.reports(out.Scenario, f) && !c.reportsAny(r.Outcome) {
 			r.Outcome.Warn(history.Warning{
-				Kind: "finding-unrepeated", Rule: f.Rule, Subject: f.Signature,
+				Kind: warnings.FindingUnrepeated, Rule: f.Rule, Subject: f.Signature,
 				Message: "a run that only observed the programs broke " + f.Rule + ", and the same plan did not when it was judged: " + f.Message,
 				Remedy:  "the failure depends on timing, or on state that outlives a run; look for such state, and run more seeds",
 			})

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
@@ -160,10 +161,10 @@ func (run judgedRun) untested() *history.Warning {
 	o := run.Outcome
 	hung := slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool { return f.Rule == "worker-hung" })
 	what := "the run of the pattern " + cmp.Or(run.Pattern, "calm")
-	w := &history.Warning{Kind: "run-undecided", Subject: run.Pattern, Remedy: "the seed's other runs count, but what that pattern looks for was not tested"}
+	w := &history.Warning{Kind: warnings.RunUndecided, Subject: run.Pattern, Remedy: "the seed's other runs count, but what that pattern looks for was not tested"}
 	switch {
 	case hung && run.Plan != nil && time.Duration(run.Plan.Duration) > time.Minute: // a worker's patience is sized for runs of seconds
-		w.Kind, w.Subject, w.Remedy = "long-outage-untested", "", "let the program wait between its retries"
+		w.Kind, w.Subject, w.Remedy = warnings.LongOutageUntested, "", "let the program wait between its retries"
 		w.Message = "a run with an outage of minutes took too much real time, so the recovery from such an outage was not tested"
 	case o.Setup != nil:
 		w.Message = what + " has no verdict: " + o.Setup.What()

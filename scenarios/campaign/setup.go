@@ -6,7 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/workload"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // checkSetup returns the set-up error that a run shows, which ends the hunt. A mistaken call or load does not disprove what
@@ -45,7 +45,7 @@ func (h *hunt) checkSetup(j job, o *outcome.Outcome) error {
 // blameCalls returns a set-up error in place of the first finding that would fail the hunt, if the workload's calls can cause
 // one on a correct server. A hunt that passes, or that expects or accepts the finding, gets only the warning.
 func (h *hunt) blameCalls(scenario string, o *outcome.Outcome) error {
-	i := slices.IndexFunc(o.Warnings, func(w history.Warning) bool { return w.Kind == workload.CallsMisfit })
+	i := slices.IndexFunc(o.Warnings, func(w history.Warning) bool { return w.Kind == warnings.CallsMisfit })
 	if i < 0 || h.Wanted != "" || slices.ContainsFunc(h.seen, h.unexpected) {
 		return nil
 	}

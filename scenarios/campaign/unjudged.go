@@ -7,17 +7,15 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 )
-
-// declarationUnreadable is the kind of warning about lines that a logger has printed, and that are no valid declarations.
-const declarationUnreadable history.WarningKind = "declaration-unreadable"
 
 // warnOfUnjudged names what a test has stated, and no run has judged. It depends on all runs together, so it replaces the
 // warnings of shards. A hunt with findings ends too early to know.
 func (s *Summary) warnOfUnjudged() {
 	s.Warnings = slices.DeleteFunc(slices.Clone(s.Warnings), func(w reports.Warning) bool {
-		return w.Kind == declared.PropertyUntested || w.Kind == declarationUnreadable
+		return w.Kind == warnings.PropertyUntested || w.Kind == warnings.DeclarationUnreadable
 	})
 	for _, t := range s.scenarios {
 		if s.Findings == 0 {
@@ -36,7 +34,7 @@ func unreadableDeclarations(roles outcome.Declared) (all []history.Warning) {
 		for _, x := range r.Ignored {
 			if x.Reason == outcome.Unreadable {
 				all = append(all, history.Warning{
-					Kind: declarationUnreadable, Subject: r.Role, Remedy: x.Problem,
+					Kind: warnings.DeclarationUnreadable, Subject: r.Role, Remedy: x.Problem,
 					Message: fmt.Sprintf("%s has logged declarations that cannot be read, and that were not checked, such as %q", r.Role, x.Example),
 				})
 			}

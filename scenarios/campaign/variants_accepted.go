@@ -10,10 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
-
-// variantsAccepted is the warning that one acceptance covers failures with different causes. Its subject is the pattern.
-const variantsAccepted history.WarningKind = "variants-accepted"
 
 // acceptedSamples is how many unnamed failures of a pattern are replayed. Every pass pays for them.
 func acceptedSamples(f Found) int {
@@ -50,7 +48,7 @@ func (h *hunt) warnOfAcceptedVariants(ctx context.Context) {
 		h.beginStep(fmt.Sprintf("checking whether the acceptance of %q covers several bugs", pattern))
 		if causes := h.causesOf(ctx, samples); len(causes) > 1 {
 			h.summary.warn(samples[0].Scenario.Name, history.Warning{
-				Kind: variantsAccepted, Subject: pattern,
+				Kind: warnings.VariantsAccepted, Subject: pattern,
 				Message: fmt.Sprintf("the acceptance of %q covers %d variants, which may be different bugs: %s", pattern, len(causes), strings.Join(causes, "; ")),
 				Remedy:  "hunt once without it and with keep-going, and look at each variant",
 			})

@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
@@ -63,10 +62,10 @@ func (s *Summary) warn(scenario string, w history.Warning) {
 	s.Warnings = append(ofHunt, slices.DeleteFunc(slices.Clone(s.Warnings), isOfHunt)...)
 }
 
-// strictOnes names the scenarios that fail on a warning which may be a bug.
-func (c *Config) strictOnes() (names []string) {
+// strictOnes names the scenarios that fail on the warnings of a level.
+func (c *Config) strictOnes(level warnings.Level) (names []string) {
 	for _, s := range c.Scenarios {
-		if private.Of(s).Strict {
+		if private.Of(s).Settings.Strict >= level {
 			names = append(names, s.Name)
 		}
 	}
@@ -75,8 +74,9 @@ func (c *Config) strictOnes() (names []string) {
 
 // failingWarnings returns the kinds of those. The warnings of single runs have become findings, so these arose later.
 func (s *Summary) failingWarnings(scenario string) (kinds []history.WarningKind) {
+	failing := map[warnings.Level][]string{warnings.Level1: s.strict, warnings.Level2: s.strict2}
 	for _, w := range s.Warnings {
-		if w.Scenario == scenario && slices.Contains(s.strict, scenario) && warnings.IsDoubt(w.Warning) {
+		if w.Scenario == scenario && slices.Contains(failing[warnings.LevelOf(w.Warning)], scenario) {
 			kinds = append(kinds, w.Kind)
 		}
 	}
@@ -115,7 +115,7 @@ func mistakeNotes(o *outcome.Outcome) (notes []string) {
 			if w.Rule == runchecks.BackgroundCrash || w.Rule == runchecks.BusyThread {
 				notes = append(notes, "In this run "+w.Message)
 			}
-		case history.NoDisk, history.ErrorMayBeHidden, history.FailureIgnored, workload.CallsSuspect, workload.CallsMisfit, runchecks.ServersUnreached, runchecks.LockUnshared:
+		case history.NoDisk, history.ErrorMayBeHidden, history.FailureIgnored, warnings.CallsSuspect, warnings.CallsMisfit, warnings.ServersUnreached, warnings.LockUnshared:
 			notes = append(notes, "Check the test: "+w.Message+". Remedy: "+w.Remedy+".")
 		}
 	}

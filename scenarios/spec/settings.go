@@ -167,6 +167,8 @@ func withSettings(properties object) object {
 		switch {
 		case r.NotInFiles != "":
 			continue
+		case r.Levels() != nil:
+			value = object{"anyOf": []object{{"type": "boolean"}, {"enum": r.Levels()}}}
 		case r.IsSwitch():
 			value = object{"type": "boolean"}
 		case r.IsList():

@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // A program that puts ids into its names has any number of properties. These bound what a hunt keeps and shows.
@@ -62,9 +63,6 @@ func missingPaths(p recorded.Property) (all []string) {
 	return all[:min(len(all), shownPaths)]
 }
 
-// PropertyUntested is the kind of warning about a property that was not judged, or only in part.
-const PropertyUntested history.WarningKind = "property-untested"
-
 // Untested returns those warnings, for the sum of all runs.
 func Untested(n *recorded.Recipes) (all []history.Warning) {
 	if n == nil {
@@ -72,11 +70,11 @@ func Untested(n *recorded.Recipes) (all []history.Warning) {
 	}
 	for _, p := range recorded.Items(n.Properties) {
 		if remedy := remedyFor(p); remedy != "" {
-			all = append(all, history.Warning{Kind: PropertyUntested, Subject: fmt.Sprintf("%s: %s", p.Kind, p.Name), Message: describeProperty(p), Remedy: remedy})
+			all = append(all, history.Warning{Kind: warnings.PropertyUntested, Subject: fmt.Sprintf("%s: %s", p.Kind, p.Name), Message: describeProperty(p), Remedy: remedy})
 		}
 	}
 	if more := len(all) - shownProperties; more > 0 {
-		all = append(all[:shownProperties], history.Warning{Kind: PropertyUntested, Subject: "~", Message: fmt.Sprintf("%d more properties were not fully tested", more)})
+		all = append(all[:shownProperties], history.Warning{Kind: warnings.PropertyUntested, Subject: "~", Message: fmt.Sprintf("%d more properties were not fully tested", more)})
 	}
 	return all
 }

@@ -64,7 +64,8 @@ func (g *Guest) unhandledCrashes() (all []recorded.ProvokedCrash) {
 		for _, e := range list.All() {
 			c := e.Crash(g.Number())
 			isSame := func(old recorded.ProvokedCrash) bool { return old.After == c.After && old.Failure == c.Failure }
-			if len(all) < maxBackgroundCrashes && !slices.ContainsFunc(all, isSame) {
+			rivals := slices.DeleteFunc(slices.Clone(all), func(old recorded.ProvokedCrash) bool { return old.Level > c.Level })
+			if len(rivals) < maxBackgroundCrashes && !slices.ContainsFunc(rivals, isSame) {
 				all = append(all, c)
 			}
 		}

@@ -58,6 +58,7 @@ var simulationArrows = []Arrow{
 	{"history/tap", to("history wire clock"), "turns the bytes of one connection into evidence"},
 	{"history/outcome", to("history clock"), "an outcome carries its evidence"},
 	{"internal/warnings", to("history"), "describes each kind of warning"},
+	{everyPure, to("internal/warnings"), "the kinds of warnings are declared only with their table"},
 	{"internal/verdict", to("history history/outcome sim/fault"), "decides on plain results"},
 	{"scenarios/campaign", to("internal/verdict"), "counts the results that a verdict rests on"},
 	{"cmd/zoobreak", to("internal/verdict"), "exits with the verdict"},

@@ -6,11 +6,10 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // A run begins on a fixed date, so a certificate that was made after that date is not yet valid in it.
-
-const certificateTooNew history.WarningKind = "date-too-early"
 
 // notYetValid is how OpenSSL, Go, Node, Java and rustls say so.
 var notYetValid = []string{
@@ -25,7 +24,7 @@ func complainsOfDate(line string) bool {
 
 func (d *Deployment) dateTooEarly() history.Warning {
 	return history.Warning{
-		Kind:    certificateTooNew,
+		Kind:    warnings.DateTooEarly,
 		Message: "a program finds a certificate not yet valid: the simulated clocks start on " + d.plan.Date.Format(time.DateOnly),
 		Remedy:  "give the setting date a day after the one on which the certificate was made",
 	}

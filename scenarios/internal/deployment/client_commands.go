@@ -8,10 +8,8 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
-
-// commandAlwaysFails is the kind of warning about a client whose script survives a command that can never work.
-const commandAlwaysFails history.WarningKind = "command-always-fails"
 
 // enoughFailures is how often something must fail before it gets that warning.
 const enoughFailures = 5
@@ -36,7 +34,7 @@ func (d *Deployment) warnOfFailingCommands() {
 			continue
 		}
 		d.world.Warn(history.Warning{
-			Kind: commandAlwaysFails, Subject: fmt.Sprintf("%.200q", c.Name()),
+			Kind: warnings.CommandAlwaysFails, Subject: fmt.Sprintf("%.200q", c.Name()),
 			Message: fmt.Sprintf("a client's command %.200q never succeeds, so what depends on it is not tested; before any fault, it ended with %s", c.Line, c.FirstExit),
 			Remedy:  "check its arguments and its host; zoobreak run --no-faults shows its output",
 		})
@@ -64,7 +62,7 @@ func failingSwaps(log *history.Log) []history.Warning {
 		return nil
 	}
 	return []history.Warning{{
-		Kind: commandAlwaysFails, Subject: "CompareAndSet",
+		Kind: warnings.CommandAlwaysFails, Subject: "CompareAndSet",
 		Message: "the workload's CompareAndSet never succeeds, not even before any fault, so it is not tested",
 		Remedy:  "check that it writes the value and returns true if the key holds the old value",
 	}}

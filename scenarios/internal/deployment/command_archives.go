@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/host/view"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
@@ -174,14 +175,12 @@ func (a Archives) collect(role string, read func(name string) []byte) {
 	}
 }
 
-const noArchive history.WarningKind = "no-class-archive"
-
 // warnings names the roles whose archives the JVM has refused to make.
 func (a Archives) warnings() (all []history.Warning) {
 	for _, role := range slices.Concat(slices.Sorted(maps.Keys(a.ofHosts)), slices.Sorted(maps.Keys(a.ofModules))) {
 		for _, reason := range a.of(role).Failures() {
 			all = append(all, history.Warning{
-				Kind: noArchive, Subject: role,
+				Kind: warnings.NoClassArchive, Subject: role,
 				Message: "a JVM of the role " + role + " has no class-data archive, so each start costs about twice as much: " + reason,
 				Remedy:  "check the jars of its class path, or pass -Xshare:auto to do without an archive",
 			})

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // unfinished returns the clients that must finish, and are still running.
@@ -37,13 +38,10 @@ func (d *Deployment) AwaitFinish() (err error) {
 	return err
 }
 
-// timeLimitReached is the warning beside the hang of a client that must finish.
-const timeLimitReached history.WarningKind = "time-limit"
-
 func (d *Deployment) nameTimeLimit(g *trap.Guest) {
 	if !d.plan.Rules.OneLimitPerSuite {
 		d.world.Warn(history.Warning{
-			Kind: timeLimitReached, Subject: d.roleOf(g),
+			Kind: warnings.TimeLimit, Subject: d.roleOf(g),
 			Message: fmt.Sprintf("%s has reached its time limit of %v", d.roleOf(g), d.timeLimit()),
 			Remedy:  "if it is only slow, raise the setting time-limit",
 		})

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -43,13 +44,11 @@ func (d *Deployment) warnOfIgnoredFailures(script *deploy.Script, g *trap.Guest)
 	}
 }
 
-const buildInRun history.WarningKind = "build-in-run"
-
 // warnOfBuild is for a command such as "make && ./server", which would test the last build in silence.
 func (d *Deployment) warnOfBuild(g *trap.Guest) {
 	if tool := g.BuildTool(); tool != "" {
 		d.world.Warn(history.Warning{
-			Kind: buildInRun, Subject: tool,
+			Kind: warnings.BuildInRun, Subject: tool,
 			Message: tool + " sees no edits in a plan of engine 8, in which all your files have the same time, so the run may test an old build",
 			Remedy:  "build before you replay this plan, or hunt again",
 		})

@@ -6,10 +6,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
-
-// noJavaDebugger is the kind of warning about a JVM that is meant to be debugged.
-const noJavaDebugger history.WarningKind = "no-java-debugger"
 
 // warnOfDebugger looks at the variables too, because launch scripts take the JVM's options from there.
 func (d *Deployment) warnOfDebugger(p *program.Program) {
@@ -18,7 +16,7 @@ func (d *Deployment) warnOfDebugger(p *program.Program) {
 	}
 	if slices.ContainsFunc(slices.Concat(p.Args, p.Env), loadsAgent) {
 		d.world.Warn(history.Warning{
-			Kind:    noJavaDebugger,
+			Kind:    warnings.NoJavaDebugger,
 			Message: "no debugger can attach to a JVM with -agentlib:jdwp, because its port is on the simulated network; with suspend=y it never starts",
 			Remedy: "remove the option, and see the stacks of all threads at any time with zoobreak replay DIR --at TIME, " +
 				"or attach to a client of ZooKeeper with replay --real --debug",

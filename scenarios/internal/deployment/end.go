@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 )
 
@@ -35,14 +36,12 @@ func (d *Deployment) DescribeEnd(end *history.End) {
 	end.Warnings = slices.Concat(end.Warnings, d.claims.run.Warnings(), d.options.Archives.warnings(), d.missingPoints())
 }
 
-const noPoints history.WarningKind = "no-thread-points"
-
 // missingPoints warns of the first JVM whose threads could not be delayed in all its code.
 func (d *Deployment) missingPoints() []history.Warning {
 	for i, g := range d.guests {
 		if err := g.PointsProblem(); err != nil {
 			return []history.Warning{{
-				Kind: noPoints, Subject: d.roles[i],
+				Kind: warnings.NoThreadPoints, Subject: d.roles[i],
 				Message: "threads of the role " + d.roles[i] + " were late at wake-ups, but not at all monitors, fields and calls: " + err.Error(),
 				Remedy:  "use a HotSpot JVM of Java 8 to 25, without a limit on its virtual memory",
 			}}

@@ -5,17 +5,16 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 )
-
-const unsyncedRename history.WarningKind = "unsynced-rename"
 
 // unsyncedRenames returns the warnings for a pass that may be due to the guarantees of ext4.
 func (d *Deployment) unsyncedRenames() (all []history.Warning) {
 	for i, g := range d.guests {
 		if file := g.UnsyncedRename(); file != "" && d.isUsersRole(d.roles[i]) {
 			all = append(all, history.Warning{
-				Kind: unsyncedRename, Subject: d.roles[i],
+				Kind: warnings.UnsyncedRename, Subject: d.roles[i],
 				Message: fmt.Sprintf("%s renamed a file to %q and never synced its directory; the run assumed ext4, which keeps renames in order", d.roles[i], file),
 				Remedy:  "to test with only what POSIX promises, give the role disk: strict",
 			})

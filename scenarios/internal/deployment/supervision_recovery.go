@@ -8,12 +8,10 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // Whatever was ready before the faults must be ready again after them.
-
-// readinessUnchecked is the kind of warning about something that is excused from being ready again.
-const readinessUnchecked history.WarningKind = "readiness-unchecked"
 
 // wholeSystem stands for the file's own ready where the number of a server is expected.
 const wholeSystem = 0
@@ -46,7 +44,7 @@ func (s *starter) noteReadyOnce(n int, role, failure string) {
 	s.readyOnce[n] = failure != ""
 	if failure != "" && !s.d.hadFault() {
 		s.d.world.Warn(history.Warning{
-			Kind: readinessUnchecked, Subject: role,
+			Kind: warnings.ReadinessUnchecked, Subject: role,
 			Message: "a readiness check fails when it is repeated without any fault, so it is left out after the faults: " + failure,
 			Remedy:  "write a ready that succeeds whenever the server works",
 		})
@@ -114,7 +112,7 @@ func (d *Deployment) awaitReadiness(due clock.Instant) (stuck []*trap.Guest, err
 		}
 		spec := d.serverSpec(n)
 		d.world.Warn(history.Warning{
-			Kind: readinessUnchecked, Subject: spec.Role + " after an action",
+			Kind: warnings.ReadinessUnchecked, Subject: spec.Role + " after an action",
 			Message: spec.Name + " is not ready again after the faults; that is no finding, because an action may have removed it",
 			Remedy:  "if no action removes a member, let the probe check each server",
 		})

@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
 )
 
@@ -31,16 +32,13 @@ func (d *Deployment) serverStoppedSince(since clock.Instant) bool {
 	return false
 }
 
-// unreadableReply is the kind of warning about a reply to a built-in call that does not fit the file, and follows a fault.
-const unreadableReply history.WarningKind = "unreadable-reply"
-
 // faultMayExplain implements driver.Run.FaultMayExplain.
 func (d *Deployment) faultMayExplain(call, problem, remedy string) bool {
 	if !d.hadFault() {
 		return false
 	}
 	d.claims.nothingReadBack = true
-	d.world.Warn(history.Warning{Kind: unreadableReply, Subject: call, Message: "after a fault, the workload " + problem, Remedy: remedy})
+	d.world.Warn(history.Warning{Kind: warnings.UnreadableReply, Subject: call, Message: "after a fault, the workload " + problem, Remedy: remedy})
 	return true
 }
 

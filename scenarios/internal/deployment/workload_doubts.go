@@ -6,7 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/workload"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
 )
 
@@ -16,7 +16,7 @@ const define202 = "if your server does promise that, write success: 202, and thi
 func (d *Deployment) warnOfMisfit() {
 	if m := d.workload.run.Misfit; m != nil && !d.plan.Rules.LaxCallsAndCompose {
 		d.world.Warn(history.Warning{
-			Kind: workload.CallsMisfit, Subject: m.Call, Remedy: m.Remedy,
+			Kind: warnings.CallsMisfit, Subject: m.Call, Remedy: m.Remedy,
 			Message: fmt.Sprintf("the %s of this %s %s", m.Call, d.claims.run.Kind, m.Problem),
 		})
 	}
@@ -43,7 +43,7 @@ func (d *Deployment) doubt202() {
 	}
 	if trusted != "" && len(findings) > 0 {
 		d.world.Warn(history.Warning{
-			Kind: workload.CallsMisfit, Subject: "202", Remedy: define202,
+			Kind: warnings.CallsMisfit, Subject: "202", Remedy: define202,
 			Message: "the data is wrong, but its " + trusted + " was answered with 202, which does not promise that a call is executed",
 		})
 	}

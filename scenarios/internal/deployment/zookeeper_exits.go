@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // Many servers exit by design when they lose their session with ZooKeeper. This file finds the evidence for that.
@@ -109,7 +110,7 @@ func brokeSince(s *held.Session, since clock.Instant) bool {
 // exitOnDisconnect is the warning about a server that exits with 0 after such trouble. That is no crash.
 func exitOnDisconnect(role, host string, at clock.Instant) history.Warning {
 	return history.Warning{
-		Kind: "exit-on-disconnect", Subject: "role " + role,
+		Kind: warnings.ExitOnDisconnect, Subject: "role " + role,
 		Message: fmt.Sprintf("at %s %s exits with 0 after a fault has broken its connection to ZooKeeper, and is started again", at, host),
 		Remedy:  "make sure that production restarts it after an exit with 0 too",
 	}

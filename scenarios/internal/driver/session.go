@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 )
@@ -207,14 +208,11 @@ func (s *session) isExtra(c workload.Call) bool {
 	return c.AtReplica() || s.Kind == workload.Set && c.Name == workload.Read && !c.Final
 }
 
-// replicaUnreadable is the kind of warning about a server that answers, and still cannot be compared with the others.
-const replicaUnreadable history.WarningKind = "replica-unreadable"
-
 // warnIfLeftOut is for a call whose answer cannot be read.
 func (s *session) warnIfLeftOut(c workload.Call, why error) {
 	if c.AtReplica() {
 		s.Warn(history.Warning{
-			Kind: replicaUnreadable, Subject: c.Replica.Host,
+			Kind: warnings.ReplicaUnreadable, Subject: c.Replica.Host,
 			Message: fmt.Sprintf("%s was left out of a comparison of replicas, because its answer cannot be read: %.300s", c.Replica.Host, why),
 			Remedy:  "if that is how the server refuses a read, make the call report an error",
 		})

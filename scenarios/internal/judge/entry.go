@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
@@ -23,9 +24,10 @@ type entry struct {
 	failure   *failure      // nil unless it is a crash, a panic or a failed assertion
 	attempt   *history.Fact // the end of a call that may fail only because of a fault, if it is that
 
-	check    int    // the index of its check in the outcome, or noCheck
-	previous *entry // the occurrence before it with the same signature
-	optional bool   // the test has not asked for its rule
+	check    int            // the index of its check in the outcome, or noCheck
+	previous *entry         // the occurrence before it with the same signature
+	optional bool           // the test has not asked for its rule
+	level    warnings.Level // of its warning, as in history.Warning
 
 	decision
 	excuse recorded.Excused
@@ -80,6 +82,7 @@ func (j *judge) addCheck(c outcome.Check, index int) {
 		f := outcome.Finding{Checker: c.Name, Rule: x.Rule, Class: outcome.Bug, Message: x.Message, Evidence: x.Evidence, Defect: x.Defect}
 		e := j.add(f, noCheck, nil)
 		e.decision = byChecker(x)
+		e.warning.Level = e.level
 		e.excuse = recorded.Excused{Name: x.Name, Count: x.Count, One: x.One, Many: x.Many, When: x.When, Defect: x.Defect}
 	}
 }
@@ -88,6 +91,9 @@ func (j *judge) add(f outcome.Finding, check int, previous *entry) *entry {
 	cited := j.citedBy(f)
 	e := &entry{Finding: f, check: check, previous: previous, optional: check == noCheck, since: cited.earliest, at: cited.latest}
 	e.kind, e.failure = j.run.kindOf(f), j.failureOf(f, cited)
+	if j.run.NewRule.has(f) {
+		e.level = warnings.Level2
+	}
 	if len(cited.processes) > 0 {
 		e.process = cited.processes[len(cited.processes)-1]
 	}
@@ -112,7 +118,8 @@ func (j *judge) addProvoked(c recorded.ProvokedCrash) {
 		describe = runchecks.Unhandled
 	}
 	j.entries = append(j.entries, &entry{
-		Finding: describe(j.Log, c), kind: x.kind(), process: c.Client, since: c.At, at: c.At, failure: &x, check: noCheck, optional: true,
+		Finding: describe(j.Log, c), kind: x.kind(), process: c.Client, since: c.At, at: c.At, failure: &x,
+		check: noCheck, optional: true, level: c.Level,
 	})
 }
 

@@ -10,8 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // Fault is one at which a program may give up.
@@ -100,7 +100,7 @@ func (f Fault) howToRequire() string {
 }
 
 func (j *judge) warning(f *entry, e excuse) history.Warning {
-	w := history.Warning{Kind: optional.GaveUp, Rule: f.Rule, Subject: f.subject()}
+	w := history.Warning{Kind: warnings.GaveUp, Rule: f.Rule, Subject: f.subject()}
 	if who := j.HostName(e.process); e.proof == shown {
 		w.Message = fmt.Sprintf("%s gave up %s, so %s is no finding: %s", who, e.fault, f.Rule, f.quote())
 		w.Remedy = "if the program must outlast such a fault, let it retry; " + e.fault.howToRequire()
@@ -113,13 +113,13 @@ func (j *judge) warning(f *entry, e excuse) history.Warning {
 
 // warnOfExit tells of a process that has ended in a long outage without breaking a rule.
 func (j *judge) warnOfExit(out *outcome.Outcome) {
-	if slices.ContainsFunc(j.entries, func(e *entry) bool { return e.warning.Kind == optional.GaveUp }) {
+	if slices.ContainsFunc(j.entries, func(e *entry) bool { return e.warning.Kind == warnings.GaveUp }) {
 		return
 	}
 	for _, q := range j.quitters {
 		if q.ended && !q.fault.Late && q.at < q.fault.End() {
 			message := fmt.Sprintf("%s ended at %s, %s, so its recovery was not tested", j.HostName(q.process), q.at, q.fault)
-			out.Warn(history.Warning{Kind: optional.GaveUp, Message: message, Remedy: "if the program must outlast such an outage, let it retry"})
+			out.Warn(history.Warning{Kind: warnings.GaveUp, Message: message, Remedy: "if the program must outlast such an outage, let it retry"})
 			return
 		}
 	}

@@ -11,18 +11,21 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // Run is what the history does not say about its run.
 type Run struct {
 	Seed   string
 	Rules  engine.Rules
-	Strict bool // each doubt is a finding
+	Strict warnings.Level // each doubt up to this level is a finding
 
 	Checkers []checkers.Checker // all that have looked at the run
 	Custom   []string           // the names of the test's own
 	// Optional are the results of the checkers that the test has not asked for.
 	Optional []outcome.Check
+	// NewRule has those of their findings that fail only at level 2.
+	NewRule Selection
 	// NeedData names the checkers that assume that committed data lasts.
 	NeedData []string
 
@@ -92,6 +95,7 @@ func (j *judge) rule(e *entry) {
 		}
 		if d := r.find(j, e); d.ruling != "" {
 			e.decision, e.excuse = d, r.excuseOf(e)
+			e.warning.Level = max(e.warning.Level, e.level)
 			return
 		}
 	}

@@ -18,8 +18,10 @@ import (
 // ledger adds to the ledger of an outcome, together with the warning or the finding that shows each doubt.
 type ledger struct {
 	out    *outcome.Outcome
-	strict bool
+	strict warnings.Level
 }
+
+func (l ledger) fails(w history.Warning) bool { return warnings.Fails(w, l.strict) }
 
 func (l ledger) enter(e *entry, seed string) {
 	line := recorded.Entry{
@@ -31,7 +33,7 @@ func (l ledger) enter(e *entry, seed string) {
 	}
 	switch {
 	case e.ruling != recorded.Doubted:
-	case l.strict:
+	case l.fails(e.warning):
 		line.Ruling, line.Excuse, line.Signature = recorded.Stands, recorded.Excused{}, l.fail(e.Finding, e.warning)
 	default:
 		line.Signature, line.Warning = e.warning.Subject, string(e.warning.Kind)
@@ -51,9 +53,13 @@ func (l ledger) enter(e *entry, seed string) {
 // fail makes a finding of a doubt, and returns its signature.
 func (l ledger) fail(f outcome.Finding, w history.Warning) string {
 	row, _ := warnings.Find(w.Kind)
-	f.Warning, f.Quote = w.Kind, cmp.Or(f.Quote, "A strict test has no warning that may be a bug.")
+	quote, strict := "A strict test has no warning that may be a bug.", "strict"
+	if warnings.LevelOf(w) == warnings.Level2 {
+		quote, strict = "At level 2, a strict test has no warning that may be a bug, and all of its modes work.", "strict at level 2"
+	}
+	f.Warning, f.Quote = w.Kind, cmp.Or(f.Quote, quote)
 	f.Signature = strings.TrimSuffix(f.Rule+": "+strings.TrimPrefix(w.Subject, f.Rule+": "), ": ")
-	f.Detail += fmt.Sprintf("This fails because the test is strict (%s). %s\n", w.Kind, row.Meaning)
+	f.Detail += fmt.Sprintf("This fails because the test is %s (%s). %s\n", strict, w.Kind, row.Meaning)
 	if f.Checker == strictChecker && w.Remedy != "" && f.Defect == "" { // a report gives the workaround of a defect
 		f.Detail += "Remedy: " + w.Remedy + ".\n"
 	}
@@ -74,10 +80,14 @@ func (l ledger) fail(f outcome.Finding, w history.Warning) string {
 const strictChecker = "strict"
 
 // Close enters the doubts that other parts of the simulator have raised as warnings. It may be called again after more warnings.
-func Close(out *outcome.Outcome, strict bool) {
-	l := ledger{out, strict && out.Setup == nil && out.Reason != runchecks.StoppedEarly}
+func Close(out *outcome.Outcome, strict warnings.Level) {
+	l := ledger{out, strict}
+	if out.Setup != nil || out.Reason == runchecks.StoppedEarly {
+		l.strict = warnings.Lax
+	}
 	for _, w := range out.Warnings {
-		if !warnings.IsDoubt(w) || slices.ContainsFunc(out.Ledger, func(e recorded.Entry) bool { return Quotes(w, e) }) {
+		mayBeBug := warnings.IsDoubt(w) && warnings.GroupOf(w.Kind) == warnings.MayBeBug
+		if !mayBeBug && !l.fails(w) || slices.ContainsFunc(out.Ledger, func(e recorded.Entry) bool { return Quotes(w, e) }) {
 			continue
 		}
 		f := outcome.Finding{Checker: strictChecker, Rule: cmp.Or(w.Rule, string(w.Kind)), Class: outcome.Bug, Message: w.Message}
@@ -86,8 +96,8 @@ func Close(out *outcome.Outcome, strict bool) {
 		}
 		l.enter(&entry{Finding: f, kind: recorded.OwnCheck, decision: decision{ruling: recorded.Doubted, warning: w}}, "")
 	}
-	if l.strict {
-		out.Warnings = slices.DeleteFunc(slices.Clone(out.Warnings), warnings.IsDoubt)
+	if l.strict != warnings.Lax {
+		out.Warnings = slices.DeleteFunc(slices.Clone(out.Warnings), l.fails)
 	}
 	for _, c := range out.Checks {
 		for i := range c.Findings {

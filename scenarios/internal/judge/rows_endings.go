@@ -6,8 +6,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
-	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
@@ -81,7 +81,7 @@ func (j *judge) failedBefore(e *entry) decision {
 		if first.failure == nil || first.optional || first.ruling == "" || !same(first.process) || first.at > x.at && !x.further {
 			continue
 		}
-		gaveUp := first.warning.Kind == optional.GaveUp
+		gaveUp := first.warning.Kind == warnings.GaveUp
 		if x.further && first.ruling == recorded.Stands || gaveUp && (hasQuit || x.after != "" || x.at >= j.StoppedAt()) {
 			return doubt(e, "an earlier failure of the program")
 		}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 )
 
@@ -31,7 +32,7 @@ func (j *judge) unhandled(e *entry) decision {
 		return decision{}
 	}
 	return decision{ruling: recorded.Doubted, warning: history.Warning{
-		Kind: "unhandled-exception", Rule: e.Rule, Subject: e.Signature, Message: e.Message,
+		Kind: warnings.UnhandledException, Rule: e.Rule, Subject: e.Signature, Message: e.Message,
 		Remedy: "fix its cause, or handle it where the work can be retried",
 	}}
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 func TestAnUnhandledExceptionFailsOnlyAStrictTest(t *testing.T) {
@@ -25,6 +26,11 @@ func TestAnUnhandledExceptionFailsOnlyAStrictTest(t *testing.T) {
 		crash := recorded.BackgroundCrash{Client: 1, At: s.now, Failure: recorded.Crash{Message: c.message}}
 		s.log.End.ProvokedCrashes = []recorded.ProvokedCrash{{BackgroundCrash: crash, Part: c.part}}
 		require.Equal(t, c.want, s.decide(Run{}).Ledger[0].Ruling, "%s, %s", c.part, c.message)
-		require.Equal(t, c.want == recorded.Doubted, len(s.decide(Run{Strict: true}).Findings()) > 0)
+		require.Equal(t, c.want == recorded.Doubted, len(s.decide(Run{Strict: warnings.Level1}).Findings()) > 0)
+
+		s.log.End.ProvokedCrashes[0].Level = warnings.Level2
+		require.Empty(t, s.decide(Run{Strict: warnings.Level1}).Findings())
+		require.Equal(t, c.want == recorded.Doubted, len(s.decide(Run{Strict: warnings.Level1}).Warnings) > 0)
+		require.Equal(t, c.want == recorded.Doubted, len(s.decide(Run{Strict: warnings.Level2}).Findings()) > 0)
 	}
 }

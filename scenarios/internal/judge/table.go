@@ -90,7 +90,7 @@ func byChecker(x recorded.Excused) decision {
 	if x.Remedy == "" {
 		return harmless
 	}
-	w := history.Warning{Kind: "excused", Rule: x.Rule, Subject: x.Name, Message: x.Message, Remedy: x.Remedy}
+	w := history.Warning{Kind: warnings.Excused, Rule: x.Rule, Subject: x.Name, Message: x.Message, Remedy: x.Remedy}
 	return decision{ruling: recorded.Doubted, warning: w}
 }
 
@@ -99,7 +99,7 @@ func doubt(e *entry, cause string) decision {
 	return decision{ruling: recorded.Doubted, warning: history.Warning{
 		Kind: warnings.FailureInDoubt, Rule: e.Rule, Subject: e.subject(),
 		Message: fmt.Sprintf("this may be a bug, or may only follow from %s: %s", cause, e.quote()),
-		Remedy:  "check whether the program is wrong; ZOOBREAK_STRICT=1 makes this a finding, with a plan",
+		Remedy:  "check whether the program is wrong; " + warnings.HowToFail(e.level) + " makes this a finding, with a plan",
 	}}
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -37,7 +38,7 @@ func (s *story) ruling(t *testing.T, run Run, f outcome.Finding) recorded.Ruling
 	if ruling == recorded.Doubted {
 		require.Contains(t, out.Warnings[0].Message, f.Message)
 	}
-	run.Strict = true
+	run.Strict = warnings.Level1
 	require.Equal(t, ruling == recorded.Stands || ruling == recorded.Doubted, s.decide(run, f).Verdict == outcome.Fail)
 	return ruling
 }
@@ -199,11 +200,34 @@ func TestATeardownAfterAFailureIsADoubt(t *testing.T) {
 func TestAStrictTestFailsOnlyOnWarningsThatMayBeBugs(t *testing.T) {
 	for kind, fails := range map[history.WarningKind]bool{history.DriverDied: true, history.ActionFailed: false} {
 		out := &outcome.Outcome{Verdict: outcome.Pass, Warnings: []history.Warning{{Kind: kind}}}
-		Close(out, true)
-		Close(out, true)
+		Close(out, warnings.Level1)
+		Close(out, warnings.Level1)
 		require.Equal(t, fails, out.Verdict == outcome.Fail, kind)
 		require.Equal(t, len(out.Findings()), len(out.Ledger), kind)
 	}
+}
+
+func TestALostModeFailsOnlyAtLevel2(t *testing.T) {
+	lost := warnings.ModeLost("threads", "VM 9", "no thread is slow", "use VM 8")
+	out := &outcome.Outcome{Verdict: outcome.Pass, Warnings: []history.Warning{lost}}
+	Close(out, warnings.Level1)
+	require.Equal(t, &outcome.Outcome{Verdict: outcome.Pass, Warnings: []history.Warning{lost}}, out)
+	Close(out, warnings.Level2)
+	require.Equal(t, "toolchain-limit: threads", out.Findings()[0].Signature)
+	require.Empty(t, out.Warnings)
+}
+
+func TestANewOptionalRuleFailsOnlyAtLevel2(t *testing.T) {
+	run := Run{
+		Optional: []outcome.Check{{Findings: []outcome.Finding{{Checker: "tidy", Rule: "tidy", Signature: "tidy: litter"}}}},
+		NewRule:  func(f outcome.Finding) bool { return f.Checker == "tidy" },
+		Strict:   warnings.Level1,
+	}
+	out := newStory().at(0).decide(run)
+	require.Empty(t, out.Findings())
+	require.Contains(t, out.Warnings[0].Remedy, "ZOOBREAK_STRICT=2")
+	run.Strict = warnings.Level2
+	require.Len(t, newStory().at(0).decide(run).Findings(), 1)
 }
 
 func TestTheManualListsEachRow(t *testing.T) {

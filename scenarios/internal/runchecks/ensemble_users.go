@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // EnsembleUsers has the processes that may use a ZooKeeper beside the user's servers, by their numbers in the history.
@@ -35,7 +36,7 @@ func IsAboutZooKeeper(declare string) bool {
 // UncheckedDeclarations warns that a pass says nothing about what a server has declared as a client would.
 func UncheckedDeclarations(server string) history.Warning {
 	return history.Warning{
-		Kind:    "declarations-unchecked",
+		Kind:    warnings.DeclarationsUnchecked,
 		Message: server + " is a server, so its declarations of leadership, views and registrations are not checked",
 		Remedy: "they are checked if it uses the ZooKeeper of the file (zookeeper: 3); otherwise make its role a client, " +
 			"or declare its leadership as a lock (acquired and releasing), which is checked for servers too",

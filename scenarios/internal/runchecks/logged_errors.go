@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
-	"github.com/zoobreak/zoobreak/internal/histories/optional"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // loggedMistake is a programming error in the output of a process.
@@ -68,7 +68,7 @@ func LoggedErrors(log *history.Log) (all []history.Warning) {
 			where = fmt.Sprintf(" from %s:%d (%s)", path.Base(m.place.File), m.place.Line, m.place.Function)
 		}
 		all = append(all, history.Warning{
-			Kind: optional.LoggedError, Subject: m.subject(),
+			Kind: warnings.LoggedError, Subject: m.subject(),
 			Message: fmt.Sprintf("at %s, and only with faults, %s logs a programming error%s: %.200s", m.line.CallAt, log.HostName(m.line.Client), where, m.Text),
 			Remedy:  "fix it, since the code that it interrupted may have left its work undone",
 		})
@@ -85,7 +85,8 @@ func endsSomething(log *history.Log, m loggedMistake) bool {
 		}
 	}
 	for _, c := range log.End.ProvokedCrashes {
-		if c.Client == m.line.Client && c.Part != "" && is(c.Failure.Message) {
+		failsAsOften := c.Level < warnings.Level2 // otherwise a test of level 1 needs the logged error
+		if c.Client == m.line.Client && c.Part != "" && failsAsOften && is(c.Failure.Message) {
 			return true
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"net/netip"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // EnsembleUnused warns if the clients connect to their own hosts, and none ever dials the simulated ensemble. A test that
@@ -24,7 +25,7 @@ func EnsembleUnused(facts []history.Fact) []history.Warning {
 		return nil
 	}
 	return []history.Warning{{
-		Kind: ServersUnreached, Subject: "ZOOKEEPER",
+		Kind: warnings.ServersUnreached, Subject: "ZOOKEEPER",
 		Message: fmt.Sprintf("no client connected to ZOOKEEPER, the simulated ensemble, so its faults reached none; one dialed %s, on its own host", local.Address),
 		Remedy:  "take the connect string from the variable ZOOKEEPER, and not from an embedded server such as TestingServer, or from localhost",
 	}}

@@ -6,10 +6,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
-
-// ServersUnreached is the kind of warning about a program of the test that never reaches the servers.
-const ServersUnreached history.WarningKind = "servers-unreached"
 
 // UnconnectedRoles warns about each role of clients whose attempts to connect all fail. Roles has the role of each client.
 // The failures must begin before the first fault, because faults alone can keep a client away for a whole run.
@@ -29,7 +27,7 @@ func UnconnectedRoles(facts []history.Fact, roles map[int]string) (all []history
 	for _, role := range slices.Sorted(maps.Keys(early)) {
 		if dial := early[role]; !connected[role] {
 			all = append(all, history.Warning{
-				Kind: ServersUnreached, Subject: "role " + role,
+				Kind: warnings.ServersUnreached, Subject: "role " + role,
 				Message: fmt.Sprintf("the role %s never gets a connection; before any fault, connecting to %s failed: %s", role, dial.Address, dial.Error),
 				Remedy:  "check its host and port, and that the server is ready and listens on 0.0.0.0; localhost is the client's own host",
 			})
@@ -41,7 +39,7 @@ func UnconnectedRoles(facts []history.Fact, roles map[int]string) (all []history
 // UnconnectedCheck is the warning about a final check that had neither traffic nor a volume.
 func UnconnectedCheck() history.Warning {
 	return history.Warning{
-		Kind: ServersUnreached, Subject: finalCheckRule.Checker,
+		Kind: warnings.ServersUnreached, Subject: finalCheckRule.Checker,
 		Message: "the check exchanged no data with any server, so its result says nothing about their data",
 		Remedy:  "unless the server is down, check the host and port; the check has a host of its own, where localhost is no server and no server's disk exists",
 	}

@@ -35,7 +35,7 @@ func leakedWatch(log *history.Log) []history.Warning {
 			continue
 		}
 		return []history.Warning{{
-			Kind:    "watch-leak",
+			Kind:    warnings.WatchLeak,
 			Message: fmt.Sprintf("at %s, %s leaves a watch on %s, a numbered node that is gone", op.CallAt, log.HostName(op.Client), op.Path),
 			Remedy:  "watch a sequential node with getData, which sets no watch if it is missing; those of exists pile up until the session ends",
 		}}

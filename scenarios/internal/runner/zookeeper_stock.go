@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/server/status"
@@ -17,11 +18,6 @@ import (
 
 // This file warns where the settings of ZooKeeper's servers decide what a program gets. It reads the program's connections,
 // so it works for Apache's servers too.
-
-const (
-	otherTimeout history.WarningKind = "other-session-timeout"
-	stockRefuses history.WarningKind = "stock-server-differs"
-)
 
 // The limits of a stock server, which has tickTime=2000.
 const (
@@ -119,13 +115,13 @@ func (t *stockTap) checkTimeout(asked, granted time.Duration) {
 	switch {
 	case asked != granted:
 		t.w.warn(history.Warning{
-			Kind: otherTimeout, Subject: fmt.Sprintf("%v for %v", granted, asked),
+			Kind: warnings.OtherSessionTimeout, Subject: fmt.Sprintf("%v for %v", granted, asked),
 			Message: fmt.Sprintf("%s asked for a session timeout of %v, and was granted %v", t.w.log.HostName(t.client), asked, granted),
 			Remedy:  "a stock server grants 4s to 40s; if yours would grant another timeout than this, " + setSessionLimits,
 		})
 	case granted < stockLeastSession && t.w.scenario.Stock.ShortSessions:
 		t.w.warn(history.Warning{
-			Kind: stockRefuses, Subject: "minSessionTimeout", Remedy: setSessionLimits,
+			Kind: warnings.StockServerDiffers, Subject: "minSessionTimeout", Remedy: setSessionLimits,
 			Message: fmt.Sprintf("%s has a session timeout of %v, and a stock server grants at least %v (minSessionTimeout)", t.w.log.HostName(t.client), granted, stockLeastSession),
 		})
 	}
@@ -133,7 +129,7 @@ func (t *stockTap) checkTimeout(asked, granted time.Duration) {
 
 func (t *stockTap) warnOfStock(setting, deed string) {
 	t.w.warn(history.Warning{
-		Kind: stockRefuses, Subject: setting, Message: t.w.log.HostName(t.client) + " " + deed,
+		Kind: warnings.StockServerDiffers, Subject: setting, Message: t.w.log.HostName(t.client) + " " + deed,
 		Remedy: "make sure that the zoo.cfg of your servers allows it: see " + setting,
 	})
 }

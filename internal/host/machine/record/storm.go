@@ -10,10 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/logline"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
-
-// retryStorm is the kind of warning about a process that repeats one error. Its subject is the shape of the line.
-const retryStorm history.WarningKind = "retry-storm"
 
 // A storm is one error in stormRate rounds a second or more, for stormTime, and without a pause of stormPause. A loop that
 // sleeps for 100 ms between its attempts is none.
@@ -94,7 +92,7 @@ func (r *Recorder) countError(line string, at clock.Instant) {
 	lasted := at.Sub(s.first)
 	noted := private.Of(r.cfg.Log)
 	noted.Warnings = append(noted.Warnings, history.Warning{
-		Kind: retryStorm, Subject: s.shape,
+		Kind: warnings.RetryStorm, Subject: s.shape,
 		Message: fmt.Sprintf("%s repeated one error %.0f times a second, from %s to at least %s: %q",
 			r.cfg.Name, float64(s.lines-1)/lasted.Seconds(), s.first, at, message),
 		Remedy: "if it is retrying, let it back off: wait longer after each failure",

@@ -36,7 +36,9 @@ func (l *List) Add(e Exception) {
 	if e.Part == "" || e.Text == "" || frames.ParseError(e.Text).IsInterrupt() || strings.Contains(e.Text, "java.lang.InterruptedException") {
 		return
 	}
-	if len(l.found) < maxFound && !slices.ContainsFunc(l.found, e.isLike) {
+	// Those of a higher level fail fewer tests, so they must not keep it out.
+	rivals := slices.DeleteFunc(slices.Clone(l.found), func(old Exception) bool { return old.Level > e.Level })
+	if len(rivals) < maxFound && !slices.ContainsFunc(rivals, e.isLike) {
 		l.found = append(l.found, e)
 	}
 }

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 
 import pytest
 
-from ._table import SETTINGS
+from ._table import LEVELS, SETTINGS
 
 # Those that Python reserves end in an underscore. The marker's older name for "with" is faults.
 KEYWORDS = {name.replace("-", "_") + "_" * (name in ("for", "with")): name for name in SETTINGS}
@@ -18,6 +18,9 @@ def add_options(group: pytest.OptionGroup) -> None:
             group.addoption(f"--zoobreak-{name}", action="append", metavar=form.upper(), help=usage)
         else:
             group.addoption(f"--zoobreak-{name}", action="store_true", help=usage)
+        for level in LEVELS.get(name, []):  # a switch with an optional value would take the path that follows it
+            group.addoption(f"--zoobreak-{name}={level}", action="store_const", const=level, dest=f"zoobreak_{name}", default=False,
+                            help=f"the same at level {level}")
 
 
 def of_command_line(config: pytest.Config) -> list[str]:

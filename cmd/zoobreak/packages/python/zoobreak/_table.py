@@ -29,7 +29,7 @@ SETTINGS = {
     "no-faults": (
         "", "inject no faults, to try the test itself"),
     "strict": (
-        "", "fail on each warning that may be a bug"),
+        "", "fail on each warning that may be a bug; 2 adds newer ones, and modes that cannot work"),
     "checks": (
         "all|default", "with all, the optional rules give findings instead of warnings"),
     "fail-on-known-defects": (
@@ -60,4 +60,8 @@ SETTINGS = {
         "", "measure code coverage, and list the error handling that no run reached"),
     "verbose": (
         "", "print findings in full, with counts and the results matrix"),
+}
+# The numbers that some switches take.
+LEVELS = {
+    "strict": [1, 2],
 }
