@@ -26,6 +26,20 @@ func TestTheDeadTasksOfAnExecutorAreNamed(t *testing.T) {
 	}
 }
 
+func TestAnExceptionThatTheJDKDropsIsADoubtOfLevel2(t *testing.T) {
+	l := enterLibrary(t, []string{"/usr/bin/javac"}, "java", "-cp", "classes", "Batches")
+	if l == nil {
+		return
+	}
+	l.addSource("Batches.java")
+	r := l.zoobreak("run", "--no-ensemble", "--clients", "1", "--no-faults", "--finish", "--strict")
+	require.Zero(t, r.code, r.out+r.err)
+	assert.Regexp(t, "(?s)warning: .*dropped by invokeAll.*warning: .*dropped by invokeAny", r.out+r.err)
+	assert.NotContains(t, r.out+r.err, "taken care of")
+	r = l.zoobreak("run", "--no-ensemble", "--clients", "1", "--no-faults", "--finish", "--strict=2")
+	assert.Equal(t, 1, r.code, r.out+r.err)
+}
+
 func TestAMainThreadThatOthersOutliveIsNamed(t *testing.T) {
 	if l := enterLibrary(t, []string{"/usr/bin/python3"}, "python3", "outlived.py"); l != nil {
 		l.addSource("outlived.py")

@@ -38,6 +38,15 @@ var javaLibraries = []string{
 // relocatable matches ZooKeeper and Curator, also if a build has moved them below another package.
 var relocatable = regexp.MustCompile(`(^|\.)org\.apache\.(zookeeper|curator)\.|\.shaded\.(.*\.)?(zookeeper|curator)\d*\.`)
 
+// IsOfZooKeeperClient reports whether a frame is in ZooKeeper, Curator, ZkClient or kazoo.
+func IsOfZooKeeperClient(s history.Site) bool {
+	if s.Origin != InDependency {
+		return false
+	}
+	pkg := s.Package + "."
+	return relocatable.MatchString(pkg) || strings.HasPrefix(pkg, "org.I0Itec.zkclient.") || strings.Contains(s.File, "/kazoo/")
+}
+
 func isOfJDK(name string) bool {
 	return strings.HasPrefix(name, "java.") || strings.HasPrefix(name, "jdk.")
 }

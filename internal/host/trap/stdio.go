@@ -53,11 +53,9 @@ func (t *thread) endLine(stream int) {
 		g.printing = r.Prints(t.stopped(), line)
 	}
 	g.printer, g.inListener = uint64(t.id), t.callsListeners()
-	if t.id == t.process.id && t.process == t.host.first {
-		g.exceptions.mainHasEnded = t.hasLeftProgram
-	}
+	g.exceptions.printer = printingThread{t}
 	g.line(line, stream == 1)
-	g.exceptions.mainHasEnded = nil
+	g.exceptions.printer = nil
 	g.printing.Recorded()
 	g.printing, g.printer, g.inListener = nil, 0, false
 }

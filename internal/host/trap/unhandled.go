@@ -13,8 +13,8 @@ import (
 // exceptions has those of one guest.
 type exceptions struct {
 	lists []*unhandled.List // by incarnation
-	// mainHasEnded is set while the main thread of a process prints a line.
-	mainHasEnded func() bool
+	// printer is set while a thread prints a line.
+	printer unhandled.Printer
 }
 
 // unhandled returns the list of the latest incarnation.
@@ -42,7 +42,7 @@ func (g *Guest) readExceptions(line string, isError bool) bool {
 		return true
 	}
 	if g.watchesBackground() {
-		g.unhandled().Read(line, isError, g.moment, func() bool { return g.exceptions.mainHasEnded != nil && g.exceptions.mainHasEnded() })
+		g.unhandled().Read(line, isError, g.moment, g.exceptions.printer)
 	}
 	return false
 }

@@ -5,9 +5,11 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/trap/unhandled"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // futures is the state of a process whose executors are watched.
@@ -19,9 +21,19 @@ type futures struct {
 // searchInterval limits the searches for FutureTask in a JVM that starts no thread, since a snapshot keeps all that is read.
 const searchInterval = int64(250 * time.Millisecond)
 
-// hasLeftProgram reports whether the main thread of Python is past the program's code.
-func (t *thread) hasLeftProgram() bool {
-	return processes.HasLeftPython(t.process.executable, t.stopped())
+// printingThread is an unhandled.Printer.
+type printingThread struct{ *thread }
+
+func (t printingThread) HasLeftProgram() bool {
+	isMain := t.id == t.process.id && t.process == t.host.first
+	return isMain && processes.HasLeftPython(t.process.executable, t.stopped())
+}
+
+func (t printingThread) JavaStack() []history.Site {
+	if path.Base(t.process.executable) != "java" {
+		return nil
+	}
+	return t.process.futures.Stack(t.stopped())
 }
 
 // watchesFutures is true for one JVM of a host at most. The runs from a snapshot share the code of the probes, and must agree on it.
@@ -43,11 +55,15 @@ func (t *thread) searchFutures() {
 // passFuture takes a thread that has stopped in a probe.
 func (t *thread) passFuture() {
 	g, f := t.host.guest, &t.process.futures
-	if x, has := f.Probed(t.stopped(), t.Args[0]); has {
+	for _, x := range f.Probed(t.stopped(), t.Args[0]) {
 		e := unhandled.Exception{Moment: g.moment(), Part: x.Part, Text: x.Text, Stack: x.Stack}
-		if x.IsRead {
+		switch x.Event {
+		case processes.Stored:
+			g.unhandled().Add(e)
+		case processes.Taken:
 			g.unhandled().Taken(e)
-		} else {
+		case processes.Dropped:
+			e.Level = warnings.Level2
 			g.unhandled().Add(e)
 		}
 	}

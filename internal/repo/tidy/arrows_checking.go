@@ -304,6 +304,8 @@ var checkingArrows = []Arrow{
 	{"internal/histories/wordline", to("internal/histories/recorded"), "reads frames"},
 	{"internal/host/trap", to("internal/host/trap/unhandled"), "collects the exceptions that no exit code shows"},
 	{"internal/host/trap/unhandled", to("clock history internal/histories/frames internal/histories/recorded internal/histories/wordline"), "reads traces and declarations"},
+	{"internal/host/trap/unhandled", to("internal/warnings"), "gives an exception its level of strict"},
+	{"internal/host/trap", to("internal/warnings"), "says what a JVM that cannot be read has lost"},
 	{"internal/host/trap/lines", to("internal/histories/wordline"), "a test declares its failure in such words"},
 	{"scenarios/spec", to("internal/histories/properties/external internal/lib/private"), "a file names a checker"},
 	{"cmd/zoobreak", to("internal/histories/properties/external internal/histories/recorded"), "a flag names a checker, and a test's result has frames"},

@@ -16,41 +16,51 @@ const futureTask = "java.util.concurrent.FutureTask"
 // Futures follows the exceptions of a JVM's executors. Unlike a Process it works in every run, so it reads little, and nothing
 // that it returns depends on the project's source. The zero value is ready for use.
 type Futures struct {
-	memory   remote.Memory
-	vm       *hotspot.VM
-	class    uint64
-	failures int // of reading the JVM
-	isProbed bool
-	reads    int
+	jvm
+	class          uint64
+	failures       int // of reading the JVM
+	isProbed       bool
+	reads, cancels int
+	// withheld has the exceptions that a thread's current call of invokeAny has taken. That call drops them if a task succeeds.
+	// Otherwise it throws one of them. Either way it ends by canceling all its tasks.
+	withheld map[int][]FutureError
 }
 
-// FutureError is an exception that enters a future, or that the program reads from one.
+// FutureError is an exception of a future, and what has just happened to it.
 type FutureError struct {
-	Text   string
-	Stack  []history.Site
-	Part   recorded.ProgramPart
-	IsRead bool
+	Text  string
+	Stack []history.Site
+	Part  recorded.ProgramPart
+	Event FutureEvent
 }
+
+// FutureEvent is what happens to the exception of a future.
+type FutureEvent uint8
+
+// The events, in their order.
+const (
+	Stored  FutureEvent = iota // it has ended the task
+	Taken                      // some code has asked the future for its result
+	Dropped                    // that code keeps it from the user's
+)
+
+func (e FutureError) as(event FutureEvent) FutureError {
+	e.Event = event
+	return e
+}
+
+// interpretedCalls is a number of calls before which no JVM of a run compiles a method of FutureTask. Compiled code has no probe.
+const interpretedCalls = 2000
 
 // IsSettled reports whether Probe has succeeded, or has given up.
 func (f *Futures) IsSettled() bool { return f.isProbed || f.failures == maxAttempts }
 
-// SeesReads is false once the JVM may compile the method that reads a future, which then has no probe.
-func (f *Futures) SeesReads() bool {
-	const interpretedCalls = 2000
-	return f.reads < interpretedCalls
-}
+// SeesReads is false once the JVM may compile the method that reads a future.
+func (f *Futures) SeesReads() bool { return f.reads < interpretedCalls }
 
 // Probe adds the probes if the JVM has initialized their class.
 func (f *Futures) Probe(t Thread, stubs *hotspot.Stubs) {
-	f.memory.SmallBlocks = true // each restored run replays the search through all classes
-	err := f.memory.Visit(t.Memory, func() {
-		if f.vm == nil {
-			f.vm = hotspot.Attach(&f.memory, string(t.Maps()))
-		}
-		if f.vm == nil {
-			remote.Fail("its JVM is not HotSpot")
-		}
+	err := f.visit(t, func() {
 		for _, class := range f.vm.NewClasses() {
 			if f.class == 0 && f.vm.ClassName(class) == futureTask {
 				f.class = class
@@ -64,29 +74,69 @@ func (f *Futures) Probe(t Thread, stubs *hotspot.Stubs) {
 }
 
 // Probed takes the call of any probe. It returns only exceptions that have passed through the user's code.
-func (f *Futures) Probed(t Thread, pushed uint64) (e FutureError, found bool) {
+func (f *Futures) Probed(t Thread, pushed uint64) (all []FutureError) {
 	if !f.isProbed {
-		return e, false
+		return nil
 	}
-	err := f.memory.Visit(t.Memory, func() {
+	_ = f.visit(t, func() {
 		entered := f.vm.ProbedFrame(pushed)
 		if !strings.HasPrefix(entered.Function, futureTask+".") {
 			return
 		}
-		const running, failed = 0, 3 // among the states of a task; one that was canceled has neither
-		task, isRead := f.vm.Argument(entered, 0), methodOf(entered) != "setException"
-		switch state := f.vm.Int(task, "state"); {
-		case isRead && state == failed:
-			e = f.describe(f.vm.Object(task, "outcome"))
-		case !isRead && state == running:
-			e = f.describe(f.vm.Argument(entered, 1))
-		}
-		if isRead {
-			e.IsRead = true
-			f.reads++
+		switch methodOf(entered) {
+		case "setException":
+			all = f.stored(entered)
+		case "cancel":
+			f.cancels++
+			delete(f.withheld, t.ID)
+		default:
+			all = f.taken(t, entered)
 		}
 	})
-	return e, err == nil && slices.ContainsFunc(e.Stack, frames.IsUsers)
+	all = slices.DeleteFunc(all, func(e FutureError) bool { return !slices.ContainsFunc(e.Stack, frames.IsUsers) })
+	if len(all) == 1 && all[0].Event == Taken {
+		all = append(all, f.followReader(t, pushed, all[0])...)
+	}
+	return all
+}
+
+// These are among the states of a task. One that was canceled has none of them.
+const taskRuns, taskHasResult, taskHasFailed = 0, 2, 3
+
+func (f *Futures) stored(entered remote.Frame) []FutureError {
+	if f.vm.Int(f.vm.Argument(entered, 0), "state") != taskRuns {
+		return nil
+	}
+	return []FutureError{f.describe(f.vm.Argument(entered, 1))}
+}
+
+func (f *Futures) taken(t Thread, entered remote.Frame) []FutureError {
+	f.reads++
+	switch task := f.vm.Argument(entered, 0); f.vm.Int(task, "state") {
+	case taskHasFailed:
+		return []FutureError{f.describe(f.vm.Object(task, "outcome")).as(Taken)}
+	case taskHasResult:
+		dropped := f.withheld[t.ID]
+		delete(f.withheld, t.ID)
+		return dropped
+	}
+	return nil
+}
+
+// followReader returns the exception if the code that has just taken it drops it. A stack that cannot be read proves no drop.
+func (f *Futures) followReader(t Thread, pushed uint64, e FutureError) []FutureError {
+	var stack []history.Site
+	_ = f.visit(t, func() { stack = sitesOf(f.vm.ProbedStack(pushed)) })
+	switch reader := readerOf(stack); {
+	case reader == dropsIt:
+		return []FutureError{e.as(Dropped)}
+	case reader == withholdsIt && f.cancels < interpretedCalls:
+		if f.withheld == nil {
+			f.withheld = map[int][]FutureError{}
+		}
+		f.withheld[t.ID] = append(f.withheld[t.ID], e.as(Dropped))
+	}
+	return nil
 }
 
 func (f *Futures) describe(exception uint64) FutureError {

@@ -31,7 +31,7 @@ var probes = map[string][]string{
 	"ClientCnxn":           {"queuePacket"},
 	"CuratorFrameworkImpl": curatorProbes,
 	"CuratorFrameworkBase": curatorProbes, // newer versions derive the former from it
-	"FutureTask":           {"setException", "report", "exceptionNow"},
+	"FutureTask":           {"setException", "report", "exceptionNow", "cancel"},
 }
 
 var (
@@ -103,7 +103,10 @@ func (j *java) probed(stack []remote.Frame) {
 	case "setException":
 		j.taskFails(j.vm.Argument(entered, 0), j.vm.Argument(entered, 1))
 	case "report", "exceptionNow":
-		j.taskIsRead(j.vm.Argument(entered, 0))
+		if readerOf(sitesOf(stack)) != dropsIt {
+			j.taskIsRead(j.vm.Argument(entered, 0))
+		}
+	case "cancel": // only Futures needs it
 	case "queuePacket":
 		site, address := j.handsOver(stack), j.vm.Argument(entered, header)
 		j.queued[address] = object{site: site, class: j.vm.ClassOf(address)}

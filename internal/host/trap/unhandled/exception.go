@@ -73,7 +73,7 @@ func (e Exception) Crash(client int) recorded.ProvokedCrash {
 	}
 }
 
-// These match the line with which a runtime or a logger introduces a trace.
+// These match the line with which a runtime or a logger introduces a trace. They define level 1 of strict, so they must not change.
 var (
 	ofExitHandler = regexp.MustCompile(`^(Exception ignored in atexit callback|Error in atexit\.)`)
 	// ofFreedTask is printed when asyncio frees the task, which may be long after its end.
@@ -99,6 +99,8 @@ func (e Exception) logged(heading string) Exception {
 		e.Part = recorded.Callback
 	case isUsers && own.IsAssertion():
 		e.Part = recorded.CaughtCheck
+	case isCaughtByKazoo(e.Stack):
+		return e.ofCallback()
 	}
 	return e
 }

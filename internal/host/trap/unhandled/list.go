@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
@@ -17,17 +18,27 @@ type List struct {
 
 const maxFound, maxReported = 20, 200
 
-// Read takes a line of output. If that completes a traceback of Python's whole main thread, hasEnded must say whether the thread has
-// left the program's code. The text is the same if the program has caught the exception at its top level.
-func (l *List) Read(line string, isError bool, now func() Moment, hasEnded func() bool) {
+// Printer is the thread that prints a line. A trace has the same text whether or not the program has caught its exception.
+type Printer interface {
+	// HasLeftProgram reports whether it is the main thread of Python, and has left the program's code.
+	HasLeftProgram() bool
+	// JavaStack returns its frames, innermost first. There are none unless it runs in a JVM that can be read.
+	JavaStack() []history.Site
+}
+
+// Read takes a line of output. The printer is nil if it is not known.
+func (l *List) Read(line string, isError bool, now func() Moment, printer Printer) {
 	s := &l.output
 	if isError {
 		s = &l.errors
 	}
 	before := s.state
 	s.read(line, now, l.Add)
-	if before == inPython && s.state == outside && s.beginsAtTop() && hasEnded() {
+	if before == inPython && s.state == outside && s.beginsAtTop() && printer != nil && printer.HasLeftProgram() {
 		s.latest.Part = recorded.MainThread
+	}
+	if s.state == inJava && s.catcher == unasked && endsAtCallback(s.latest.Stack) {
+		s.catcher = javaCatcher(s.heading, printer)
 	}
 }
 
@@ -71,10 +82,13 @@ func (l *List) Reported(message string) {
 	}
 }
 
-// All returns those that nothing else reports.
+// All returns those that nothing else reports. One that was noticed at both levels has level 1.
 func (l *List) All() []Exception {
 	all := List{found: slices.Clone(l.found)}
 	all.Add(l.output.exception())
 	all.Add(l.errors.exception())
-	return slices.DeleteFunc(all.found, func(e Exception) bool { return slices.ContainsFunc(l.reported, e.isQuotedIn) })
+	return slices.DeleteFunc(slices.Clone(all.found), func(e Exception) bool {
+		outranks := func(other Exception) bool { return other.Level < e.Level && other.isLike(e) }
+		return slices.ContainsFunc(l.reported, e.isQuotedIn) || slices.ContainsFunc(all.found, outranks)
+	})
 }

@@ -6,7 +6,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 const (
@@ -17,11 +19,23 @@ const (
 	link    = "\n\nDuring handling of the above exception, another exception occurred:\n\n"
 )
 
+type printer struct {
+	hasLeft bool
+	stack   []history.Site
+}
+
+func (p printer) HasLeftProgram() bool      { return p.hasLeft }
+func (p printer) JavaStack() []history.Site { return p.stack }
+
 func listOf(output string, mainHasEnded bool) *List {
+	return printedBy(printer{hasLeft: mainHasEnded}, output)
+}
+
+func printedBy(p Printer, output string) *List {
 	l, now := &List{}, func() Moment { return Moment{} }
 	for line := range strings.SplitSeq(output, "\n") {
 		if !l.Declare(line, now) {
-			l.Read(line, true, now, func() bool { return mainHasEnded })
+			l.Read(line, true, now, p)
 		}
 	}
 	return l
@@ -30,7 +44,12 @@ func listOf(output string, mainHasEnded bool) *List {
 func summary(l *List) string {
 	var all []string
 	for _, e := range l.All() {
-		all = append(all, string(e.Part)+" "+e.Crash(1).Failure.Message)
+		c := e.Crash(1)
+		text := string(c.Part) + " " + c.Failure.Message
+		if c.Level == warnings.Level2 {
+			text += " at level 2"
+		}
+		all = append(all, text)
 	}
 	return strings.Join(all, "; ")
 }

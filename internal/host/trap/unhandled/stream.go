@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // stream finds the traces of Java and Python in one stream of output.
@@ -14,6 +15,7 @@ type stream struct {
 	state   state
 	heading string
 	latest  Exception // more of it may follow, until the next trace begins
+	catcher catcher   // of the latest exception, if that is of Java
 }
 
 type state uint8
@@ -64,23 +66,36 @@ func (s *stream) beginPython(now Moment, done func(Exception)) {
 	*s = stream{state: inPython, heading: heading, latest: Exception{Moment: now}}
 }
 
-// beginJava looks back for the exception, whose message may have several lines.
 func (s *stream) beginJava(now Moment, done func(Exception)) {
 	done(s.exception())
 	next := stream{state: inJava, latest: Exception{Moment: now}}
-	for i, line := range slices.Backward(s.recent) {
-		if strings.HasPrefix(line, "Exception in thread ") { // the end of that thread reports it
-			break
-		}
-		if name := frames.ParseError(line).Type; isThrowable.MatchString(name) {
-			next.heading, next.latest.Text = s.lineBefore(i), line
-			break
-		}
+	if i, level := s.javaException(); i >= 0 {
+		next.heading, next.latest.Text, next.latest.Level = s.lineBefore(i), s.recent[i], level
 	}
 	*s = next
 }
 
-var isThrowable = regexp.MustCompile(`.(Exception|Error|Failure)$|^(Exception|Throwable)$`)
+// javaException looks back for the first line of the exception, whose message may have several. It returns -1 if there is none.
+func (s *stream) javaException() (index int, level warnings.Level) {
+	for i, line := range slices.Backward(s.recent) {
+		if strings.HasPrefix(line, "Exception in thread ") { // the end of that thread reports it
+			return -1, level
+		}
+		if isThrowable.MatchString(frames.ParseError(line).Type) {
+			return i, level
+		}
+	}
+	if namesClass.MatchString(s.lineBefore(len(s.recent))) {
+		return len(s.recent) - 1, warnings.Level2
+	}
+	return -1, level
+}
+
+var (
+	isThrowable = regexp.MustCompile(`.(Exception|Error|Failure)$|^(Exception|Throwable)$`)
+	// namesClass matches the first line of an exception whose class has any name.
+	namesClass = regexp.MustCompile(`^([\w$]+[.$])*[A-Z]\w*(: |$)`)
+)
 
 func (s *stream) lineBefore(i int) string {
 	if i == 0 {
@@ -89,7 +104,14 @@ func (s *stream) lineBefore(i int) string {
 	return s.recent[i-1]
 }
 
-func (s *stream) exception() Exception { return s.latest.logged(s.heading) }
+// exception returns the latest one, with the part of the program that it has ended.
+func (s *stream) exception() Exception {
+	e := s.latest.logged(s.heading)
+	if e.Part == "" && s.catcher == clientLibrary {
+		return e.ofCallback()
+	}
+	return e
+}
 
 // beginsAtTop reports whether the latest traceback has left every function of Python's main thread.
 func (s *stream) beginsAtTop() bool {

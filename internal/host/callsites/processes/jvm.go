@@ -1,0 +1,32 @@
+package processes
+
+import (
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+)
+
+// jvm reads a process of Java in any run. The zero value is ready for use.
+type jvm struct {
+	memory remote.Memory
+	vm     *hotspot.VM // nil until a visit has found it
+}
+
+func (j *jvm) visit(t Thread, read func()) error {
+	j.memory.SmallBlocks = true // each restored run replays all that was read
+	return j.memory.Visit(t.Memory, func() {
+		if j.vm == nil {
+			j.vm = hotspot.Attach(&j.memory, string(t.Maps()))
+		}
+		if j.vm == nil {
+			remote.Fail("its JVM is not HotSpot")
+		}
+		read()
+	})
+}
+
+// Stack returns the frames of a thread, innermost first, or nil if they cannot be read.
+func (j *jvm) Stack(t Thread) (stack []history.Site) {
+	_ = j.visit(t, func() { stack = sitesOf(j.vm.Stack(t.Thread)) })
+	return stack
+}
