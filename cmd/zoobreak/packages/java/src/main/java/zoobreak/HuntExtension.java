@@ -46,6 +46,9 @@ final class HuntExtension implements TestTemplateInvocationContextProvider, Invo
         return !hasCases(context.getRequiredTestMethod());
     }
 
+    /** Its type is not Jupiter's, so that a caller can be verified where Jupiter is missing. */
+    static RuntimeException mistake(String message) { return new ExtensionConfigurationException(message); }
+
     /** Another template, such as a parameterized test, provides the cases if there is one. */
     static boolean hasCases(Method test) {
         return Arrays.stream(test.getAnnotations()).map(annotation -> annotation.annotationType())

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 
@@ -38,7 +37,7 @@ final class Property {
             for (Property property : in(type)) {
                 property.requireShape();
                 if (byName.put(property.name, property) != null) {
-                    throw new ExtensionConfigurationException("zoobreak: two properties of " + type.getName() + " have the name " + property.name);
+                    throw HuntExtension.mistake("zoobreak: two properties of " + type.getName() + " have the name " + property.name);
                 }
             }
         }
@@ -98,7 +97,7 @@ final class Property {
     /** A method that returned false would seem to hold, so it must return nothing. */
     private void requireShape() {
         if (method.getReturnType() != void.class || !Arrays.equals(method.getParameterTypes(), new Class<?>[] {Tree.class})) {
-            throw new ExtensionConfigurationException("zoobreak: the property " + owner.getSimpleName() + "." + method.getName()
+            throw HuntExtension.mistake("zoobreak: the property " + owner.getSimpleName() + "." + method.getName()
                 + " must be declared as void " + method.getName() + "(Tree tree), and fail by an assertion");
         }
     }

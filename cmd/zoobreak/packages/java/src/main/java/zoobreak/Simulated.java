@@ -6,7 +6,6 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs each test of an existing class in a simulated JVM of its own, with slow threads and virtual time: first with its saved plans,
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
-@ExtendWith(SimulatedExtension.class)
+@SimulatedInJupiter
 public @interface Simulated {
     /** How many seeds run. The option zoobreak.seeds overrides it. */
     int seeds() default HuntCommand.DEFAULT_SEEDS;

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.platform.commons.JUnitException;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.EngineDiscoveryRequest;
@@ -31,7 +30,10 @@ import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.EngineDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 
-/** Fails the properties that no hunt checks. Jupiter does not look at a class without tests, so this takes an engine. */
+/**
+ * Fails the properties that no hunt checks. Jupiter does not look at a class without tests, so this takes an engine.
+ * The platform also runs JUnit 4 and TestNG, so the engine and all that it calls must link without Jupiter.
+ */
 final class UnusedProperties {
     private UnusedProperties() {}
 
@@ -97,7 +99,7 @@ final class UnusedProperties {
             listener.executionFinished(descriptor, TestExecutionResult.successful());
             return;
         }
-        Throwable error = new ExtensionConfigurationException("zoobreak: nothing checks the property " + descriptor.getDisplayName()
+        Throwable error = new JUnitException("zoobreak: nothing checks the property " + descriptor.getDisplayName()
             + ", because its class has no void method with @ZoobreakTest; add one, or make the class abstract if its subclasses have them");
         error.setStackTrace(new StackTraceElement[0]);
         listener.executionFinished(descriptor, TestExecutionResult.failed(error));
