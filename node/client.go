@@ -119,7 +119,9 @@ func (n *Node) tellClient(c *client, x wire.Notification) {
 // hearRequest queues a request; what needs the ensemble is sent on at once, in order.
 func (n *Node) hearRequest(c *client, frame []byte) {
 	req, err := wire.DecodeRequest(frame)
-	if errors.Is(err, wire.ErrNoHeader) || err != nil && (req.Op == wire.OpAuth || req.Op == wire.OpSASL) {
+	unreadable := errors.Is(err, wire.ErrNoHeader) || err != nil && (req.Op == wire.OpAuth || req.Op == wire.OpSASL)
+	forbidden := req.Op == wire.OpDeleteContainer && n.cfg.Version.Behaviors().ClosesOnDeleteContainer
+	if unreadable || forbidden {
 		n.dropClient(c)
 		return
 	}

@@ -64,7 +64,9 @@ type Config struct {
 	ReconfigEnabled bool          // members may be changed, and the members of Ensemble are those to begin with
 	NeverAlone      bool          // an ensemble may shrink to one server, which is an ensemble still
 	ContainerCheck  time.Duration // between looks for containers and TTL nodes to delete; 0: never
-	NeverUsed       time.Duration // after which a container goes that never had a child; 0: never
+	NeverUsed       time.Duration // after which a container that never had a child is deleted; 0: as in Version; negative: never
+	MultiReadOps    int           // reads in one multi; 0: as in Version; negative: any number
+	MultiReadBytes  int64         // data and names in the results of one multi; 0 and negative likewise
 	ReadOnly        bool          // while there is no leader, clients that ask for it may read
 	LocalSessions   bool          // sessions begin as ones that their server alone knows
 	UpgradeSessions bool          // and become global when they are to own something

@@ -22,6 +22,7 @@ func (c *Config) prep() prep.Config {
 	return prep.Config{
 		ACL: c.policy(), ExtendedTypes: c.ExtendedTypes, EnforceQuota: c.EnforceQuota, Standalone: c.Standalone, Reconfig: c.ReconfigEnabled,
 		NeverUsedMillis: c.neverUsedMillis(), Bugs: c.Bugs, FirstSequence: c.FirstSequence, FirstVersion: c.FirstVersion,
+		Version: c.Version,
 	}
 }
 

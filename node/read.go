@@ -118,14 +118,14 @@ func (x *reading) do(req *wire.Request) {
 	}
 }
 
-// exists needs READ in 3.9 (ZOOKEEPER-2590), and no permission in 3.8.0.
+// exists needs READ from 3.9 on (ZOOKEEPER-2590), and no permission in 3.8.0.
 func (x *reading) exists(req *wire.Request) {
 	if strings.IndexByte(string(req.Path), 0) >= 0 {
 		x.reply.Err = wire.BadArguments
 		return
 	}
 	node := x.tree.Node(req.Path)
-	if node != nil && x.cfg.Version.Is39() && !x.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
+	if node != nil && x.cfg.Version.Behaviors().ExistsNeedsRead && !x.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
 		x.reply.Err = wire.NoAuth
 		return
 	}
@@ -210,43 +210,4 @@ func (x *reading) ephemerals(prefix string) []string {
 		}
 	}
 	return out
-}
-
-// maxResults bounds the data of one multiRead. ZooKeeper knows no bound: a reply may be
-// longer than jute.maxbuffer, which is for what is read, and one that does not fit into its
-// memory ends the server.
-const maxResults = 64 << 20
-
-// resultSize is about what a result takes.
-func resultSize(r *wire.Result) int {
-	n := 100 + len(r.Data)
-	for _, name := range r.Children {
-		n += 4 + len(name)
-	}
-	return n
-}
-
-// multiRead answers each of its reads by itself. None leaves a watch.
-func (x *reading) multiRead(req *wire.Request) {
-	results := []wire.Result{}
-	size := 0
-	for i := range req.Ops {
-		part := req.Ops[i].Request(req.Xid)
-		if part.Op != wire.OpGetData && part.Op != wire.OpGetChildren {
-			x.reply.Err = wire.MarshallingError // ZooKeeper sends what it has all the same
-			break
-		}
-		one := reading{x.Node, x.tree, x.client, x.who, wire.Reply{}}
-		one.do(&part)
-		r := wire.Result{Type: part.Op, Data: one.reply.Data, Stat: one.reply.Stat, Children: one.reply.Children}
-		if one.reply.Err != wire.OK {
-			r = wire.Result{Type: wire.OpError, Err: one.reply.Err}
-		}
-		if size += resultSize(&r); size > maxResults {
-			x.reply.Err = wire.MarshallingError
-			return
-		}
-		results = append(results, r)
-	}
-	x.reply.Results = results
 }

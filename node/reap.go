@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -22,12 +23,12 @@ func (n *Node) reapDue() clock.Instant {
 	return n.leader.reapAt
 }
 
-// neverUsedMillis is after how long a container goes that never had a child; 0: never.
+// neverUsedMillis is the time after which a container that never had a child is deleted; 0: never.
 func (c *Config) neverUsedMillis() int64 {
 	if c.Bugs.Has(bugs.NewContainersGo) {
 		return 1
 	}
-	return c.NeverUsed.Milliseconds()
+	return max(0, cmp.Or(c.NeverUsed, c.Version.Behaviors().NeverUsed).Milliseconds())
 }
 
 // reap asks for the deletion of what is due, by the ordinary way of all requests: until it

@@ -26,6 +26,7 @@ func (e ensemble) Reconfigure(r *wire.Reconfig) (text string, c wire.Code) {
 		return "", wire.ReconfigInProgress
 	}
 	asked := quorum.Asked(r)
+	asked.Secure = n.cfg.Version.Behaviors().SecureMembers
 	if n.cfg.Bugs.Has(bugs.ReconfigsAnyVersion) {
 		asked.From = -1
 	}

@@ -79,11 +79,19 @@ func (x *reading) rearming(req *wire.Request) []relist {
 }
 
 func (x *reading) rearmExists(p wire.Path) {
-	if x.tree.Node(p) != nil {
-		x.tellClient(x.client, wire.Notification{Zxid: -1, Type: wire.NodeCreated, Path: p})
+	if node := x.tree.Node(p); node != nil {
+		x.catchUp(p, node, wire.NodeCreated)
 	} else {
 		x.watches.Data(p, uint64(x.client.conn))
 	}
+}
+
+// catchUp reports a change that a client has missed. The watch is used up, also if the client gets no event.
+func (x *reading) catchUp(p wire.Path, node *tree.Node, event wire.EventType) {
+	if x.cfg.Version.Behaviors().CatchUpNeedsRead && !x.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
+		return
+	}
+	x.tellClient(x.client, wire.Notification{Zxid: -1, Type: event, Path: p})
 }
 
 func (x *reading) childrenSince(s wire.Stat, since wire.Zxid) bool {
@@ -101,7 +109,7 @@ func (x *reading) rearm(p wire.Path, changed func(wire.Stat) bool, event wire.Ev
 	case node == nil:
 		n.tellClient(c, wire.Notification{Zxid: -1, Type: wire.NodeDeleted, Path: p})
 	case changed(node.Stat()):
-		n.tellClient(c, wire.Notification{Zxid: -1, Type: event, Path: p})
+		x.catchUp(p, node, event)
 	default:
 		register(p, uint64(c.conn))
 	}

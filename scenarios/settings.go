@@ -37,6 +37,9 @@ func (m moduleMethods) Apply(s *Scenario, x settings.Resolved) error {
 		system.Packages, system.TimeLimit, system.StartupCrashes = x.Packages, x.TimeLimit, x.Has(settings.StartupCrashes)
 		s.System = &system
 	}
+	if onApache := x.Apache || s.systemKind().apache != nil; x.ZooKeeperVersion != "" && !onApache {
+		s.UseZooKeeper(x.ZooKeeperVersion)
+	}
 	if x.NoFaults {
 		m.RemoveFaults(s)
 	}

@@ -49,6 +49,17 @@ func TestZooKeeper39RaisesNoFalsePositive(t *testing.T) {
 	}
 }
 
+func TestZooKeeper310RaisesNoFalsePositive(t *testing.T) {
+	t.Parallel()
+	for _, s := range []*scenarios.Scenario{scenarios.Wire(), scenarios.Calls()} {
+		s.UseZooKeeper(wire.Version310)
+		for seed := uint64(1); seed <= howMany(20); seed++ {
+			p := drawFor39(s, seed)
+			require.Empty(t, signatures(s, p, mustRun(t, s, p, scenarios.Options{History: true}).History), "%s, seed %d", s.Name, seed)
+		}
+	}
+}
+
 func TestEachVersionFailsTheModelOfTheOther(t *testing.T) {
 	t.Parallel()
 	s := scenarios.Wire().WithoutFaults()
@@ -62,7 +73,7 @@ func TestEachVersionFailsTheModelOfTheOther(t *testing.T) {
 		require.NoError(t, err)
 		log := mustRun(t, s, parsed, scenarios.Options{History: true}).History
 		require.Empty(t, signatures(s, p, log))
-		log.Initial.Version = map[bool]wire.Version{true: wire.Version38, false: wire.Version39}[ran.Is39()]
+		log.Initial.Version = map[bool]wire.Version{true: wire.Version38, false: wire.Version39}[ran == wire.Version39]
 		require.Equal(t, []string{want}, signatures(s, p, log))
 	}
 }

@@ -97,7 +97,7 @@ func (s *Scenario) initialOf(p *Plan) *history.Initial {
 func (s *Scenario) admitModes(m Modes) error {
 	switch v, err := wire.ParseVersion(string(m.ZooKeeper)); {
 	case err != nil || v != m.ZooKeeper:
-		return fmt.Errorf("modes.zookeeper is %q; it must be %s or %s", m.ZooKeeper, wire.Version38, wire.Version39)
+		return fmt.Errorf("modes.zookeeper is %q; it must be %s, %s or %s", m.ZooKeeper, wire.Version38, wire.Version39, wire.Version310)
 	case m.Import == "":
 	case s.initial == nil:
 		return fmt.Errorf("modes.import: the plan starts from imported znodes, and scenario %s imports none", s.Name)

@@ -55,7 +55,7 @@ type Config struct {
 	ReadOnly        bool          // clients that ask for it may read while there is no leader
 	LocalSessions   bool          // sessions begin as ones that this server alone knows
 	UpgradeSessions bool          // and become global for their first ephemeral node
-	NeverUsed       time.Duration // after which a container goes that never had a child; 0: never
+	NeverUsed       time.Duration // after which a container that never had a child is deleted; negative: never
 	SuperDigest     string        // "user:hash" of the user whom ACLs do not restrict; empty: nobody
 	SuperSubject    string        // of the certificate of who is, too, as ACLs of x509 name it
 	ContainerCheck  time.Duration // between looks for containers and TTL nodes that are due
@@ -76,6 +76,10 @@ type Config struct {
 	Total       int // connections of clients; 0 is none
 	Outstanding int // requests of clients that wait, all together
 	MaxFrame    int // bytes of a request
+
+	// Limits of a multi with reads. Negative is none, as is the default before version 3.10.
+	MultiReadOps   int
+	MultiReadBytes int64 // of data and names in its results
 
 	Words []string // four-letter words that are answered; nil is srvr alone
 
@@ -161,5 +165,6 @@ func (c *Config) nodeConfig() node.Config {
 		Version: c.Version, SASL: c.SASLScheme || c.SASLUsers != nil, SASLUsers: sasl.NewUsers(c.SASLUsers), SASLSuperUser: c.SASLSuperUser,
 		Life:     uint16(rand.Uint32()),
 		ReadOnly: c.ReadOnly, LocalSessions: c.LocalSessions, UpgradeSessions: c.UpgradeSessions, NeverUsed: c.NeverUsed,
+		MultiReadOps: c.MultiReadOps, MultiReadBytes: c.MultiReadBytes,
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/server/zoocfg"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 func recording(t *testing.T, name string) *conformance.Recording {
@@ -58,11 +59,15 @@ func recorded(t *testing.T, r *conformance.Recording, sockets *memnet.Network) s
 	return cfg
 }
 
-func requireAnswers(t *testing.T, want []conformance.Step, sockets *memnet.Network, s *server.Server) {
+func differences(t *testing.T, want []conformance.Step, sockets *memnet.Network, s *server.Server) []conformance.Difference {
 	played, err := conformance.Play(bubbleWorld{overtcp.World{Addr: s.Addrs().Client}, sockets}, want)
 	require.NoError(t, err)
 	require.Len(t, played, len(want))
-	for _, d := range conformance.Compare(want, played) {
+	return conformance.Compare(want, played)
+}
+
+func requireAnswers(t *testing.T, want []conformance.Step, sockets *memnet.Network, s *server.Server) {
+	for _, d := range differences(t, want, sockets, s) {
 		t.Error(d)
 	}
 }
@@ -115,4 +120,42 @@ func TestAnEnsembleAnswersAsRecorded(t *testing.T) {
 			})
 		})
 	}
+}
+
+// playAs plays a recording of 3.10.0 against new servers of a version.
+func playAs(t *testing.T, version wire.Version, name string) (found []conformance.Difference) {
+	synctest.Test(t, func(t *testing.T) {
+		r, sockets := recording(t, "3.10.0/"+name+".jsonl"), memnet.New()
+		r.Options = append(r.Options, "zookeeperVersion="+string(version))
+		if name == "members" || name == "hand-ensemble" {
+			found = differences(t, r.Steps, sockets, serverInMode(t, r, sockets, "follower"))
+		} else {
+			found = differences(t, r.Steps, sockets, start(t, recorded(t, r, sockets)))
+		}
+	})
+	return found
+}
+
+func TestVersion310AnswersAsRecorded(t *testing.T) {
+	for _, name := range []string{"hand", "hand-ensemble", "fuzz-1", "changes", "limits", "containers", "members"} {
+		for _, d := range playAs(t, wire.Version310, name) {
+			t.Errorf("%s: %v", name, d)
+		}
+	}
+}
+
+func TestVersion39DiffersWhere310HasChanged(t *testing.T) {
+	for name, steps := range map[string][]string{
+		"changes":    {"multiRead{1001 times", "setWatches zxid", "create /zookeeper/quota/q/zookeeper_limits data=nil"},
+		"limits":     {"multiRead{getData /large"},
+		"containers": {"the unused container is deleted"},
+		"members":    {"reconfig joining server.4=127.0.0.1:22704:22804:observer;22404;22504"},
+	} {
+		found := playAs(t, wire.Version39, name)
+		for _, step := range steps {
+			isStep := func(d conformance.Difference) bool { return strings.HasPrefix(d.Want.Desc, step) }
+			require.True(t, slices.ContainsFunc(found, isStep), "%s: %s", name, step)
+		}
+	}
+	require.Empty(t, playAs(t, wire.Version39, "fuzz-1"), "elsewhere the two agree")
 }

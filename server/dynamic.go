@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/node/host"
 	"github.com/zoobreak/zoobreak/node/quorum"
+	"github.com/zoobreak/zoobreak/server/gate"
 	"github.com/zoobreak/zoobreak/server/internal/properties"
 )
 
@@ -30,7 +31,7 @@ func (s *Server) configured(c *quorum.Config) {
 		s.cfg.Log.Warn("this server is not a member of the ensemble: it follows without a vote", "server", s.cfg.ID.Number())
 	}
 	if s.cfg.File != "" {
-		if err := writeDynamic(s.cfg.File, c, m.Client); err != nil {
+		if err := writeDynamic(s.cfg.File, c, m); err != nil {
 			s.cfg.Log.Warn("the dynamic configuration file could not be written; the members are stored in the data directory", "file", s.cfg.File, "error", err)
 		}
 	}
@@ -46,6 +47,9 @@ func (s *Server) move(m quorum.Member) {
 	s.rebind(host.ElectionPort, &s.listens.Election, electionAt)
 	if m.Client != "" && s.cfg.Client != "" {
 		s.rebind(host.ClientPort, &s.listens.Client, m.Client)
+	}
+	if m.Secure != "" && s.cfg.SecureClient != "" {
+		s.rebind(gate.SecurePort, &s.listens.SecureClient, m.Secure)
 	}
 }
 
@@ -71,7 +75,7 @@ func portOf(addr string) string {
 // writeDynamic writes the members to a file of their own, whose name ends in the version,
 // and lets the zoo.cfg name it in place of what it says of members itself. The first time
 // the zoo.cfg as it was is kept.
-func writeDynamic(file string, c *quorum.Config, client string) error {
+func writeDynamic(file string, c *quorum.Config, own quorum.Member) error {
 	file, err := filepath.Abs(file)
 	if err != nil {
 		return err
@@ -88,7 +92,7 @@ func writeDynamic(file string, c *quorum.Config, client string) error {
 	if err != nil {
 		return err
 	}
-	now := withDynamic(parsed, dynamic, client)
+	now := withDynamic(parsed, dynamic, own)
 	if now == string(was) {
 		return nil
 	}
@@ -100,17 +104,18 @@ func writeDynamic(file string, c *quorum.Config, client string) error {
 	return replaceFile(file, now)
 }
 
-// withDynamic returns a zoo.cfg that names the dynamic file instead of the members. client is
-// the address after the ";" of this server's line, if any; it replaces clientPort. It replaces
-// clientPortAddress only if it names a host, or the next start would listen on every interface.
-func withDynamic(cfg properties.File, dynamic, client string) string {
-	host, _, _ := stdnet.SplitHostPort(client)
-	namesHost := host != "" && !stdnet.ParseIP(host).IsUnspecified()
+// withDynamic returns a zoo.cfg that names the dynamic file instead of the members. A client
+// address in the server's own line replaces the key of its port. It replaces the key of its host
+// only if it names one, or the next start would listen on every interface.
+func withDynamic(cfg properties.File, dynamic string, own quorum.Member) string {
+	replaced := map[string]bool{
+		"server": true, "group": true, "weight": true, "dynamicConfigFile": true, "peerType": true,
+		"clientPort": own.Client != "", "clientPortAddress": namesHost(own.Client),
+		"secureClientPort": own.Secure != "", "secureClientPortAddress": namesHost(own.Secure),
+	}
 	lines := cfg.Lines
 	for _, e := range slices.Backward(cfg.Entries) {
-		switch kind, _, _ := strings.Cut(e.Key, "."); {
-		case slices.Contains([]string{"server", "group", "weight", "dynamicConfigFile", "peerType"}, kind),
-			kind == "clientPort" && client != "", kind == "clientPortAddress" && namesHost:
+		if kind, _, _ := strings.Cut(e.Key, "."); replaced[kind] {
 			lines = slices.Delete(lines, e.First-1, e.Last)
 		}
 	}
@@ -119,6 +124,11 @@ func withDynamic(cfg properties.File, dynamic, client string) string {
 		text += "\n" // or the new line would continue the last one
 	}
 	return text + "\ndynamicConfigFile=" + properties.Escape(dynamic) + "\n"
+}
+
+func namesHost(address string) bool {
+	host, _, _ := stdnet.SplitHostPort(address)
+	return host != "" && !stdnet.ParseIP(host).IsUnspecified()
 }
 
 // replaceFile writes a file whole, or not at all.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/server/internal/properties"
 )
 
@@ -18,6 +19,9 @@ func TestRewritingAZooCfgKeepsItsMeaning(t *testing.T) {
 	} {
 		cfg, err := properties.Parse("zoo.cfg", []byte(text))
 		require.NoError(t, err)
-		require.Equal(t, "# ours\n"+kept+"tickTime=5\\\n\ndynamicConfigFile=C:\\\\users\n", withDynamic(cfg, `C:\users`, client), client)
+		require.Equal(t, "# ours\n"+kept+"tickTime=5\\\n\ndynamicConfigFile=C:\\\\users\n", withDynamic(cfg, `C:\users`, quorum.Member{Client: client}), client)
 	}
+	cfg, err := properties.Parse("zoo.cfg", []byte("clientPort=2181\nsecureClientPort=2281\nsecureClientPortAddress=::1"))
+	require.NoError(t, err)
+	require.Equal(t, "clientPort=2181\nsecureClientPortAddress=::1\ndynamicConfigFile=d\n", withDynamic(cfg, "d", quorum.Member{Secure: "2282"}))
 }

@@ -29,10 +29,7 @@ var builtAt = built()
 
 // version is what the server reports. Client libraries parse its three numbers to choose features.
 func (c *Config) version() status.Version {
-	if c.Version.Is39() {
-		return status.Version{Name: "3.9.5-zoobreak", Built: builtAt}
-	}
-	return status.Version{Name: "3.8.0-zoobreak", Built: builtAt}
+	return status.Version{Name: c.Version.Behaviors().Release + "-zoobreak", Built: builtAt}
 }
 
 // word answers a four-letter word.

@@ -1,6 +1,7 @@
 package server_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -54,6 +55,10 @@ func observe(c *rawClient) (o observed) {
 func TestVersions(t *testing.T) {
 	t.Parallel()
 	old := observed{RemovePersistent: wire.MarshallingError, RemoveRecursive: wire.MarshallingError, Create2Result: wire.OpCreate}
+	newer := observed{
+		ExistsWithoutRead: wire.NoAuth, EventHasZxid: true, ChildEvents: 1, RemoveDataOfPersistent: wire.NoWatcher,
+		Create2Result: wire.OpCreate2, Create2HasStat: true,
+	}
 	for _, c := range []struct {
 		version wire.Version
 		reports string
@@ -61,10 +66,8 @@ func TestVersions(t *testing.T) {
 	}{
 		{"", "3.8.0", old},
 		{"3.8.0", "3.8.0", old},
-		{"3.9.2", "3.9.", observed{
-			ExistsWithoutRead: wire.NoAuth, EventHasZxid: true, ChildEvents: 1, RemoveDataOfPersistent: wire.NoWatcher,
-			Create2Result: wire.OpCreate2, Create2HasStat: true,
-		}},
+		{"3.9.2", "3.9.", newer},
+		{"3.10", "3.10.0", newer},
 	} {
 		addr := start(t, server.Config{Version: c.version}).Addrs().Client
 		require.Equal(t, c.want, observe(dialRaw(t, addr)), c.version)
@@ -72,6 +75,17 @@ func TestVersions(t *testing.T) {
 	}
 	_, err := server.Start(server.Config{Version: "4"})
 	require.ErrorContains(t, err, `unsupported ZooKeeper version "4"`)
+}
+
+// The default limit of 64 MiB is too large for a recording. A real 3.10.0 answers these two requests in the same way.
+func TestAMultiReadHasALimitOfBytes(t *testing.T) {
+	t.Parallel()
+	c := dialRaw(t, start(t, server.Config{Version: wire.Version310}).Addrs().Client)
+	c.call(wire.Request{Op: wire.OpCreate, Path: "/b", Data: make([]byte, 512<<10), ACL: wire.WorldACL(wire.PermAll)})
+	for reads, want := range map[int]wire.Code{128: wire.OK, 129: wire.BadArguments} {
+		ops := slices.Repeat([]wire.Op{{Type: wire.OpGetData, Path: "/b"}}, reads)
+		require.Equal(t, want, c.call(wire.Request{Op: wire.OpMultiRead, Ops: ops}).Err, reads)
+	}
 }
 
 // ZooKeeper 3.8.0 answers OK here, because it looks only at whether anybody watches the path.

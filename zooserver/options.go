@@ -38,7 +38,7 @@ func TLS(cfg *tls.Config) Option {
 	})
 }
 
-// Version selects the ZooKeeper release that the servers behave like: "3.8.0" (the default) or "3.9".
+// Version selects the ZooKeeper release that the servers behave like: "3.8.0" (the default), "3.9" or "3.10".
 func Version(v string) Option {
 	return Configure(func(c *server.Config) { c.Version = wire.Version(v) })
 }

@@ -59,7 +59,7 @@ type World struct {
 	Clocks   bool // in tier B, their clocks also run fast or slow, freeze, and jump
 	Slowness bool // in tier B, they are also slow: their reads and writes on the network take time, and queue up
 
-	// ZooKeeper is the release that the servers behave like: "3.8.0" (the default) or "3.9".
+	// ZooKeeper is the release that the servers behave like: "3.8.0" (the default), "3.9" or "3.10".
 	ZooKeeper string
 	// Import is a dataDir of Apache ZooKeeper, which is only read. Every run starts from its znodes, without the
 	// ephemeral ones. Findings replay as long as it holds the same znodes, so use a copy, such as one in testdata.

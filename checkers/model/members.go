@@ -16,14 +16,23 @@ type member struct {
 	ports         [2]string
 	role          string
 	client        string // host:port, or nothing
+	secure        string // the same for TLS
 	group, weight int    // of a voter in hierarchical quorums
 }
 
 var memberLine = regexp.MustCompile(`^server\.(\d+)=(\[[^\]]+\]|[^:;\[]+):(\d+):(\d+)(?::((?i)participant|observer))?(?:;(?:(\[[^\]]+\]|[^:\[]+):)?(\d+))?$`)
 
 // parseMember reads a line such as "server.1=host:2888:3888:participant;2181".
-func parseMember(line string) (id int, m member, ok bool) {
-	part := memberLine.FindStringSubmatch(strings.TrimSpace(line))
+// With secure, a second address for TLS clients may follow, and either may be empty.
+func parseMember(line string, secure bool) (id int, m member, ok bool) {
+	line = strings.TrimSpace(line)
+	if parts := strings.Split(line, ";"); secure && len(parts) == 3 {
+		_, forTLS, okTLS := parseMember(strings.TrimSuffix(parts[0]+";"+parts[2], ";"), false)
+		id, m, ok = parseMember(strings.TrimSuffix(parts[0]+";"+parts[1], ";"), false)
+		m.secure = forTLS.client
+		return id, m, ok && okTLS
+	}
+	part := memberLine.FindStringSubmatch(line)
 	if part == nil {
 		return 0, m, false
 	}
@@ -41,7 +50,7 @@ func isPort(text string) bool {
 }
 
 // parseEnsemble reads the lines of a whole configuration: servers, groups ("group.1=1:2:3") and weights ("weight.1=2").
-func parseEnsemble(lines []string) (e ensemble, ok bool) {
+func parseEnsemble(lines []string, secure bool) (e ensemble, ok bool) {
 	e.members = map[int]member{}
 	var settings []string
 	for _, line := range lines {
@@ -49,7 +58,7 @@ func parseEnsemble(lines []string) (e ensemble, ok bool) {
 			settings = append(settings, line)
 			continue
 		}
-		id, m, ok := parseMember(line)
+		id, m, ok := parseMember(line, secure)
 		if _, twice := e.members[id]; twice || !ok {
 			return e, false
 		}
@@ -120,10 +129,7 @@ func (e ensemble) text() string {
 	for _, id := range slices.Sorted(maps.Keys(e.members)) {
 		m := e.members[id]
 		fmt.Fprintf(&b, "server.%d=%s:%s:%s:%s", id, m.host, m.ports[0], m.ports[1], m.role)
-		if m.client != "" {
-			b.WriteString(";" + m.client)
-		}
-		b.WriteString("\n")
+		b.WriteString(strings.TrimRight(";"+m.client+";"+m.secure, ";") + "\n")
 	}
 	groups := map[int][]string{}
 	for _, id := range e.voters() {

@@ -2,6 +2,7 @@ package model
 
 import (
 	"fmt"
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -94,4 +95,34 @@ func (s *State) overQuota(path string, nodes, bytes int) bool {
 	}
 	return nodes > 0 && limits.countHard > -1 && had.count+int64(nodes) > limits.countHard ||
 		bytes > 0 && limits.bytesHard > -1 && had.bytes+int64(bytes) > limits.bytesHard
+}
+
+// quotaPair is a name with a number, or with an empty value that something follows. The rest does not count.
+var quotaPair = regexp.MustCompile(`(?s)^[^=]+=(?:([+-]?\d+)(?:=.*)?|=+[^=].*)$`)
+
+var quotaSeparators = regexp.MustCompile(`[,;]+`)
+
+// badQuota reports whether a write to a node of limits or usage is refused.
+func (s *State) badQuota(path string, data []byte) bool {
+	isQuota := strings.HasPrefix(path, quotaRoot+"/") && (strings.HasSuffix(path, limitsName) || strings.HasSuffix(path, usageName))
+	if !isQuota || !s.cfg.Version.Behaviors().ChecksQuotaNodes {
+		return false
+	}
+	if parent(path) == quotaRoot || data == nil {
+		return true
+	}
+	text := strings.TrimRight(string(data), ",;")
+	if text == "" {
+		return false
+	}
+	for _, pair := range quotaSeparators.Split(text, -1) {
+		match := quotaPair.FindStringSubmatch(pair)
+		if match == nil {
+			return true
+		}
+		if _, err := strconv.ParseInt(match[1], 10, 64); err != nil && match[1] != "" {
+			return true
+		}
+	}
+	return false
 }

@@ -19,7 +19,7 @@ type ensemble struct {
 
 // ensembleOf reads the lines of a valid configuration.
 func ensembleOf(lines []string) ensemble {
-	e, ok := parseEnsemble(lines)
+	e, ok := parseEnsemble(lines, true)
 	if !ok {
 		panic(fmt.Sprintf("model: %q is no configuration", lines))
 	}
@@ -44,7 +44,7 @@ func (t *transaction) reconfig(op wire.Request) Answer {
 	case r.Config != -1 && r.Config != t.ensemble.version:
 		return refuse(wire.BadVersion)
 	}
-	next, code := t.ensemble.changed(r)
+	next, code := t.ensemble.changed(r, t.cfg.Version.Behaviors().SecureMembers)
 	switch {
 	case code != wire.OK:
 		return refuse(code)
@@ -68,10 +68,10 @@ const configPath = "/zookeeper/config"
 
 // changed returns the members that a request asks for. It names all of them, or who joins
 // and who leaves; all of them counts.
-func (e ensemble) changed(r *wire.Reconfig) (next ensemble, c wire.Code) {
+func (e ensemble) changed(r *wire.Reconfig, secure bool) (next ensemble, c wire.Code) {
 	switch {
 	case r.NewMembers != wire.NullString:
-		next, ok := parseEnsemble(list(r.NewMembers))
+		next, ok := parseEnsemble(list(r.NewMembers), secure)
 		if !ok {
 			return next, wire.BadArguments
 		}
@@ -91,8 +91,8 @@ func (e ensemble) changed(r *wire.Reconfig) (next ensemble, c wire.Code) {
 		delete(next.members, id)
 	}
 	for _, line := range list(r.Joining) {
-		id, m, ok := parseMember(line)
-		if !ok || m.client == "" {
+		id, m, ok := parseMember(line, secure)
+		if !ok || m.client == "" && m.secure == "" {
 			return next, wire.BadArguments
 		}
 		next.members[id] = m

@@ -21,7 +21,10 @@ import (
 // The model answers what a real ZooKeeper answered: every reply, Stat and event of the
 // recordings, to the byte. Only what is no request at all is beyond it.
 func TestTheModelAnswersAsZooKeeperDid(t *testing.T) {
-	for _, name := range []string{"hand", "fuzz-1"} {
+	for name, version := range map[string]wire.Version{
+		"hand": wire.Version38, "fuzz-1": wire.Version38,
+		"3.10.0/hand": wire.Version310, "3.10.0/changes": wire.Version310, "3.10.0/containers": wire.Version310,
+	} {
 		t.Run(name, func(t *testing.T) {
 			f, err := os.Open("../../testdata/conformance/" + name + ".jsonl")
 			require.NoError(t, err)
@@ -30,7 +33,7 @@ func TestTheModelAnswersAsZooKeeperDid(t *testing.T) {
 			require.NoError(t, err)
 			script, want := within(r.Steps)
 			require.Greater(t, len(script), len(r.Steps)*2/3)
-			got, err := conformance.Play(newWorld(), script)
+			got, err := conformance.Play(newWorld(version), script)
 			require.NoError(t, err)
 			for _, d := range conformance.Compare(want, got) {
 				t.Error(d)
@@ -41,11 +44,12 @@ func TestTheModelAnswersAsZooKeeperDid(t *testing.T) {
 
 // world is a model that is spoken to in frames.
 type world struct {
-	server *model.Server
-	now    time.Duration
-	zxid   wire.Zxid
-	nextID int
-	lives  map[wire.SessionID]*life
+	version wire.Version
+	server  *model.Server
+	now     time.Duration
+	zxid    wire.Zxid
+	nextID  int
+	lives   map[wire.SessionID]*life
 }
 
 // life is a session, and the connection that it is attached to.
@@ -57,10 +61,11 @@ type life struct {
 
 const start = 1_767_225_600_000 // milliseconds
 
-func newWorld() *world {
+func newWorld(version wire.Version) *world {
 	return &world{
-		server: model.NewServer(model.New(model.Config{ExtendedTypes: true, Reconfig: true, SuperDigest: "super:D/InIHSb7yEEbrWz8b9l71RjZJU="})),
-		lives:  map[wire.SessionID]*life{},
+		version: version,
+		server:  model.NewServer(model.New(model.Config{Version: version, ExtendedTypes: true, Reconfig: true, SuperDigest: "super:D/InIHSb7yEEbrWz8b9l71RjZJU="})),
+		lives:   map[wire.SessionID]*life{},
 	}
 }
 
@@ -134,7 +139,7 @@ func (w *world) apply(x model.Write) model.Answer {
 	for _, ev := range events {
 		for _, l := range w.lives {
 			if l.link != nil && l.link.id == ev.Conn {
-				l.link.tell(ev)
+				l.link.tell(ev, w.version.EventZxid(w.zxid))
 			}
 		}
 	}
@@ -198,9 +203,9 @@ func (l *link) hangUp() {
 	l.out = out
 }
 
-func (l *link) tell(ev model.Event) {
+func (l *link) tell(ev model.Event, z wire.Zxid) {
 	var e wire.Encoder
-	n := wire.Notification{Zxid: -1, Type: ev.Type, Path: wire.Path(ev.Path)}
+	n := wire.Notification{Zxid: z, Type: ev.Type, Path: wire.Path(ev.Path)}
 	n.Encode(&e)
 	l.out = append(l.out, e.Buf)
 }
@@ -243,7 +248,8 @@ func (l *link) handshake(frame []byte) {
 func (l *link) request(frame []byte) {
 	w := l.world
 	req, err := wire.DecodeRequest(frame)
-	if errors.Is(err, wire.ErrNoHeader) || err != nil && (req.Op == wire.OpAuth || req.Op == wire.OpSASL) {
+	forbidden := req.Op == wire.OpDeleteContainer && w.version.Behaviors().ClosesOnDeleteContainer
+	if forbidden || errors.Is(err, wire.ErrNoHeader) || err != nil && (req.Op == wire.OpAuth || req.Op == wire.OpSASL) {
 		l.hangUp()
 		return
 	}
@@ -290,7 +296,7 @@ func (l *link) answer(req wire.Request, malformed error) model.Answer {
 	}
 	a, events := l.world.server.Read(l.conn, req)
 	for _, ev := range events {
-		l.tell(ev)
+		l.tell(ev, -1)
 	}
 	a.Zxid = l.world.zxid
 	if req.Op == wire.OpAuth {

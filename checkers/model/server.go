@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"unicode/utf16"
 
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -38,7 +39,7 @@ func NewServer(s *State) *Server { return &Server{State: s, conns: map[int]*Conn
 
 // Connect adds a connection of a session, from an address.
 func (v *Server) Connect(id int, session wire.SessionID, address string) *Conn {
-	c := &Conn{ID: id, Session: session, who: []Identity{{"ip", address}}, watches: watches{set: map[watch]bool{}, coexist: v.cfg.Version.Is39()}}
+	c := &Conn{ID: id, Session: session, who: []Identity{{"ip", address}}, watches: watches{set: map[watch]bool{}, coexist: v.cfg.Version.Behaviors().WatchesByKind}}
 	if v.cfg.Certificate != nil && v.cfg.Certificate(address) != "" {
 		c.who = append(c.who, Identity{"x509", v.cfg.Certificate(address)})
 	}
@@ -144,7 +145,7 @@ func (v *Server) exists(c *Conn, op wire.Request) Answer {
 	if strings.ContainsRune(path, 0) {
 		return refuse(wire.BadArguments)
 	}
-	if _, code := v.readable(c, path); code == wire.NoAuth && v.cfg.Version.Is39() {
+	if _, code := v.readable(c, path); code == wire.NoAuth && v.cfg.Version.Behaviors().ExistsNeedsRead {
 		return refuse(code)
 	}
 	if op.Watch {
@@ -231,7 +232,11 @@ func withPrefix(paths []string, prefix string) []string {
 
 // multiRead answers each of its reads by itself. None leaves a watch.
 func (v *Server) multiRead(c *Conn, op wire.Request) Answer {
-	results := []wire.Result{}
+	limits := v.cfg.Version.Behaviors()
+	if limits.MultiReadOps > 0 && len(op.Ops) > limits.MultiReadOps {
+		return refuse(wire.BadArguments)
+	}
+	results, size := []wire.Result{}, 0
 	for _, o := range op.Ops {
 		if o.Type != wire.OpGetData && o.Type != wire.OpGetChildren {
 			return answer(wire.Reply{Err: wire.MarshallingError, Results: results})
@@ -240,6 +245,10 @@ func (v *Server) multiRead(c *Conn, op wire.Request) Answer {
 		x := wire.Result{Type: o.Type, Data: r.Data, Stat: r.Stat, Children: r.Children}
 		if r.Err != wire.OK {
 			x = wire.Result{Type: wire.OpError, Err: r.Err}
+		}
+		size += len(x.Data) + 4*len(x.Children) + len(utf16.Encode([]rune(strings.Join(x.Children, ""))))
+		if limits.MultiReadBytes > 0 && int64(size) > limits.MultiReadBytes {
+			return answer(wire.Reply{Err: wire.BadArguments, Results: results})
 		}
 		results = append(results, x)
 	}
@@ -277,7 +286,11 @@ func (v *Server) auth(c *Conn, op wire.Request) Answer {
 // is missed by an exists-watch: the protocol cannot tell. A list that is null is refused, and
 // nothing of it and behind it is armed.
 func (v *Server) setWatches(c *Conn, op wire.Request) (a Answer, events []Event) {
-	tell := func(t wire.EventType, path string) { events = append(events, Event{c.ID, t, path}) }
+	tell := func(t wire.EventType, path string) {
+		if _, code := v.readable(c, path); code != wire.NoAuth || !v.cfg.Version.Behaviors().CatchUpNeedsRead {
+			events = append(events, Event{c.ID, t, path})
+		}
+	}
 	lists := []struct {
 		paths []string
 		arm   func(p string)

@@ -18,7 +18,7 @@ type Config struct {
 	SkipACL       bool         // everybody may do everything
 	SuperDigest   string       // "super:hash": who is above all ACLs; empty: nobody
 	Reconfig      bool         // reconfig is not refused as such
-	// NeverUsed is after how long a container that never had a child may be deleted; 0: never.
+	// NeverUsed is after how long a container that never had a child may be deleted; 0: as in Version.
 	NeverUsed time.Duration
 	// SASLUsers has the password of each user. If it is set, ACLs may use the scheme sasl.
 	SASLUsers     map[string]string
@@ -34,6 +34,10 @@ type Config struct {
 	// File, if set, returns the lines about members with which one of so many servers is started for the n-th time,
 	// from 1, as it shows them. It is for ensembles whose members no reconfig changes.
 	File func(servers, start int) string
+}
+
+func (c *Config) neverUsed() time.Duration {
+	return cmp.Or(c.NeverUsed, c.Version.Behaviors().NeverUsed)
 }
 
 // State is what all servers agree on, after some transaction.
@@ -160,7 +164,7 @@ func (s *State) owned(id wire.SessionID) (paths []string) {
 // for its ttl.
 func (s *State) Due(nowMillis int64) (paths []string) {
 	for _, p := range s.Paths() {
-		if s.nodes[p].goesByItself(nowMillis, s.cfg.NeverUsed) && len(s.children(p)) == 0 {
+		if s.nodes[p].goesByItself(nowMillis, s.cfg.neverUsed()) && len(s.children(p)) == 0 {
 			paths = append(paths, p)
 		}
 	}

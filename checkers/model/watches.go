@@ -30,7 +30,7 @@ type watch struct {
 // watches are those of one connection.
 type watches struct {
 	set map[watch]bool
-	// coexist is the behaviour of 3.9: several modes on one path. In 3.8 a new watch replaces the
+	// coexist is the behavior from 3.9 on: several modes on one path. In 3.8 a new watch replaces the
 	// one in the same table.
 	coexist bool
 }

@@ -154,6 +154,8 @@ func (t *transaction) create(op wire.Request) Answer {
 		return refuse(wire.NodeExists)
 	case parent.kind == ephemeral:
 		return refuse(wire.NoChildrenForEphemerals)
+	case t.badQuota(path, op.Data):
+		return refuse(wire.BadArguments)
 	case t.overQuota(path, 1, len(op.Data)):
 		return refuse(wire.QuotaExceeded)
 	}
@@ -239,7 +241,7 @@ func (t *transaction) deleteContainer(op wire.Request) Answer {
 		return refuse(wire.NoNode)
 	case len(t.children(path)) > 0:
 		return refuse(wire.NotEmpty)
-	case !n.goesByItself(t.Millis, t.cfg.NeverUsed):
+	case !n.goesByItself(t.Millis, t.cfg.neverUsed()):
 		return refuse(wire.BadVersion)
 	}
 	t.remove(path)
@@ -269,6 +271,8 @@ func (t *transaction) setData(op wire.Request) Answer {
 		return refuse(wire.NoNode)
 	case !t.allowed(n.acl, wire.PermWrite, t.Who):
 		return refuse(wire.NoAuth)
+	case t.badQuota(path, op.Data):
+		return refuse(wire.BadArguments)
 	case t.overQuota(path, 0, len(op.Data)-len(n.data)):
 		return refuse(wire.QuotaExceeded)
 	case op.Version != -1 && op.Version != n.version:

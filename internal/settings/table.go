@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // Settings is all that a test has asked for, apart from its programs. A zero field leaves the default.
@@ -13,6 +14,7 @@ type Settings struct {
 	MinSession, MaxSession    time.Duration
 	Apache                    bool
 	Date                      time.Time
+	ZooKeeperVersion          wire.Version
 
 	With, Without []string
 	thorough      bool // Resolve moves it to With
@@ -73,6 +75,11 @@ var Rows = []Row{
 		Name: "max-session", Help: "the longest session timeout that ZooKeeper grants", Default: "40s",
 		Affects: Draws, Needs: OwnTest | Servers | ZooKeeper,
 		field: func(s *Settings) value { return span{&s.MaxSession, time.Second, time.Hour} },
+	},
+	{
+		Name: "zookeeper-version", Help: "what the built-in servers behave like: 3.8.0, 3.9 or 3.10", Default: "3.8.0", sample: "3.10",
+		Affects: Draws, Needs: OwnTest | Servers | ZooKeeper,
+		field: func(s *Settings) value { return release{&s.ZooKeeperVersion} },
 	},
 	{
 		Name: "apache", Help: "run Apache ZooKeeper's servers in place of the built-in ones",

@@ -41,6 +41,8 @@ func (v *View) create(x *tree.Txn, q Request) wire.Code {
 		return wire.NodeExists
 	case parent.ephemeral() != 0:
 		return wire.NoChildrenForEphemerals
+	case v.malformedQuota(path, q.Data):
+		return wire.BadArguments
 	case v.exceeds(path, 1, len(q.Data)):
 		return wire.QuotaExceeded
 	}

@@ -226,6 +226,8 @@ func (v *View) setData(x *tree.Txn, q Request) wire.Code {
 		return wire.NoNode
 	case !v.allowed(r, wire.PermWrite, q):
 		return wire.NoAuth
+	case v.malformedQuota(q.Path, q.Data):
+		return wire.BadArguments
 	case v.cfg.EnforceQuota && v.tree.Node(q.Path) == nil && v.cfg.Bugs.Has(bugs.QuotaAsApplied):
 		return wire.NoNode // Z56: it looks in the tree for what the data was
 	case v.exceeds(q.Path, 0, len(q.Data)-len(r.data)):

@@ -1,6 +1,7 @@
 package prep
 
 import (
+	"strconv"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/node/tree"
@@ -95,4 +96,35 @@ func (v *View) exceeds(p wire.Path, nodes, bytes int) bool {
 	}
 	return nodes > 0 && limit.HardCount > -1 && used.Count+int64(nodes) > limit.HardCount ||
 		bytes > 0 && limit.HardBytes > -1 && used.Bytes+int64(bytes) > limit.HardBytes
+}
+
+// malformedQuota reports whether a write to a node of limits or usage is refused for its place or its data.
+func (v *View) malformedQuota(p wire.Path, data []byte) bool {
+	if !strings.HasPrefix(string(p), string(tree.QuotaRoot)+"/") || !v.cfg.Version.Behaviors().ChecksQuotaNodes {
+		return false
+	}
+	above, _ := split(p)
+	if name := p[len(above)+1:]; name != tree.LimitsName && name != tree.UsageName {
+		return false
+	}
+	return above == tree.QuotaRoot || data == nil || !validQuota(string(data))
+}
+
+// validQuota reports whether a text is a list of name=number. It splits as Java does, which drops
+// empty parts at the end, and keeps one at the start.
+func validQuota(text string) bool {
+	pairs := strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ';' })
+	if len(pairs) > 0 && !strings.HasPrefix(text, pairs[0]) {
+		return false
+	}
+	for _, pair := range pairs {
+		parts := strings.Split(strings.TrimRight(pair, "="), "=")
+		if len(parts) < 2 || parts[0] == "" {
+			return false
+		}
+		if _, err := strconv.ParseInt(parts[1], 10, 64); err != nil && parts[1] != "" {
+			return false
+		}
+	}
+	return true
 }

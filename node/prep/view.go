@@ -9,6 +9,7 @@ import (
 
 // Config is what changes the answers.
 type Config struct {
+	Version       wire.Version
 	ACL           acl.Policy
 	ExtendedTypes bool // TTL nodes may be made
 	EnforceQuota  bool // hard limits refuse writes

@@ -41,6 +41,18 @@ type Request struct {
 	Full    bool
 	Members []string
 	From    wire.Zxid // the version that must be in force; -1 for any
+	// Secure allows lines that name a port for TLS clients.
+	Secure bool
+}
+
+// admits refuses lines with a place for TLS clients, unless they are allowed.
+func (r Request) admits(lines []string) error {
+	for _, line := range lines {
+		if !r.Secure && strings.Count(line, ";") > 1 {
+			return fmt.Errorf("%w: %q has more than one client address", ErrArguments, line)
+		}
+	}
+	return nil
 }
 
 // Asked reads the request of a client.
@@ -85,6 +97,9 @@ func (c *Config) Change(r Request, version wire.Zxid, least int) (*Config, error
 func (c *Config) changed(r Request) ([]Member, error) {
 	switch {
 	case r.Full:
+		if err := r.admits(r.Members); err != nil {
+			return nil, err
+		}
 		return parseMembers(r.Members)
 	case c.groups:
 		return nil, ErrGroups
@@ -98,9 +113,12 @@ func (c *Config) changed(r Request) ([]Member, error) {
 		// Who is not there has left already: no error, as in ZooKeeper.
 		members = slices.DeleteFunc(members, func(m Member) bool { return m.ID == id })
 	}
+	if err := r.admits(r.Joining); err != nil {
+		return nil, err
+	}
 	for _, text := range r.Joining {
 		m, err := ParseMember(strings.TrimSpace(text))
-		if err == nil && m.Client == "" {
+		if err == nil && m.Client == "" && m.Secure == "" {
 			err = fmt.Errorf("%q has no client port (;2181)", text)
 		}
 		if err != nil {

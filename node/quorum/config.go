@@ -52,6 +52,7 @@ type Member struct {
 	Quorum   uint16 // port for learners
 	Election uint16
 	Client   string // where clients connect, "host:port" or "port"; may be empty
+	Secure   string // the same for TLS clients
 	// Weight and Group are for hierarchical quorums; without any group every participant
 	// weighs 1 in one group.
 	Weight int
@@ -215,17 +216,18 @@ func (c *Config) writeGroups(b *strings.Builder) {
 	}
 }
 
-// Address is the member's value in a configuration: "host:quorum:election:role;client".
+// Address is the member's value in a configuration: "host:quorum:election:role;client;secure".
 func (m Member) Address() string {
 	s := fmt.Sprintf("%s:%d:%d:%s", hostText(m.Host), m.Quorum, m.Election, m.Role)
-	switch {
-	case m.Client == "":
-	case strings.Contains(m.Client, ":"):
-		s += ";" + m.Client
-	default:
-		s += ";0.0.0.0:" + m.Client // a port alone is one of all addresses, and is shown so
+	return strings.TrimRight(s+";"+clientText(m.Client)+";"+clientText(m.Secure), ";")
+}
+
+// clientText shows a port alone as one of all addresses.
+func clientText(at string) string {
+	if at == "" || strings.Contains(at, ":") {
+		return at
 	}
-	return s
+	return "0.0.0.0:" + at
 }
 
 // hostText brackets IPv6 addresses, whose colons would read as separators.

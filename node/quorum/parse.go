@@ -139,7 +139,7 @@ func ParseID(text string) (ID, error) {
 	return cmp.Or(ID(n), ServerZero), nil
 }
 
-// ParseMember reads "server.1=host:2888:3888[:role][;client]".
+// ParseMember reads "server.1=host:2888:3888[:role][;client[;secure]]".
 func ParseMember(text string) (Member, error) {
 	fail := func(why string, args ...any) (Member, error) {
 		return Member{}, fmt.Errorf("quorum: %q: %s", text, fmt.Sprintf(why, args...))
@@ -154,9 +154,12 @@ func ParseMember(text string) (Member, error) {
 	if m.ID, err = ParseID(number); err != nil {
 		return fail("%v", err)
 	}
-	peers, client, _ := strings.Cut(value, ";")
-	if m.Client = client; client != "" && !clientPlace(client) {
-		return fail("%q is not a client address, such as 2181 or host:2181", client)
+	peers, clients, _ := strings.Cut(value, ";")
+	m.Client, m.Secure, _ = strings.Cut(clients, ";")
+	for _, at := range []string{m.Client, m.Secure} {
+		if at != "" && !clientPlace(at) {
+			return fail("%q is not a client address, such as 2181 or host:2181", at)
+		}
 	}
 	host, rest, ok := cutHost(peers)
 	parts := strings.Split(rest, ":")

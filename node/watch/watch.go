@@ -62,16 +62,16 @@ func (t *Table) Data(p wire.Path, watcher uint64) { t.add(&t.data, p, watcher, O
 // Child registers a watcher for deletion of a path and for changes of its children, once.
 func (t *Table) Child(p wire.Path, watcher uint64) { t.add(&t.child, p, watcher, Once) }
 
-// Add registers a persistent or recursive watch. In 3.9 a recursive one is only in the data table.
+// Add registers a persistent or recursive watch. From 3.9 on, a recursive one is only in the data table.
 func (t *Table) Add(p wire.Path, watcher uint64, m Mode) {
 	t.add(&t.data, p, watcher, m)
-	if m != Recursive || !t.Version.Is39() {
+	if m != Recursive || !t.Version.Behaviors().WatchesByKind {
 		t.add(&t.child, p, watcher, m)
 	}
 }
 
 func (t *Table) add(to *watches, p wire.Path, watcher uint64, m Mode) {
-	if t.Version.Is39() {
+	if t.Version.Behaviors().WatchesByKind {
 		to.set(p, watcher, to.get(p, watcher)|m.set())
 	} else {
 		to.set(p, watcher, m.set())
@@ -81,7 +81,7 @@ func (t *Table) add(to *watches, p wire.Path, watcher uint64, m Mode) {
 // selected returns the modes that a watcher type means in each table. 3.8 selects whole tables.
 func (t *Table) selected(typ wire.WatcherType) (data, child modes) {
 	standard := anyMode
-	if t.Version.Is39() {
+	if t.Version.Behaviors().WatchesByKind {
 		standard = Once.set()
 	}
 	switch typ {

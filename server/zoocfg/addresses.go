@@ -9,36 +9,44 @@ import (
 // loopback is what Java resolves an empty host name to.
 const loopback = "127.0.0.1"
 
-// ownAddress merges the client address after the ";" of this server's own line with clientPort
-// and clientPortAddress. Flags override the line. Otherwise a host in either place wins over
-// "every interface", and a contradiction is an error, as in ZooKeeper.
+// ownAddress takes the client addresses from this server's own line.
 func (b *builder) ownAddress() error {
 	if b.cfg.Ensemble == nil {
 		return nil
 	}
-	m, ok := b.cfg.Ensemble.Member(b.cfg.ID)
-	if !ok || m.Client == "" {
+	m, _ := b.cfg.Ensemble.Member(b.cfg.ID)
+	if err := b.mergeAddress(m.Client, &b.clientHost, &b.client); err != nil {
+		return err
+	}
+	return b.mergeAddress(m.Secure, &b.secureHost, &b.secure)
+}
+
+// mergeAddress merges an address of the server's own line with the keys for its host and port.
+// Flags override the line. Otherwise a host in either place wins over "every interface", and a
+// contradiction is an error, as in ZooKeeper.
+func (b *builder) mergeAddress(inLine string, hostKey, portKey *Setting) error {
+	if inLine == "" {
 		return nil
 	}
-	host, port, err := net.SplitHostPort(m.Client)
+	host, port, err := net.SplitHostPort(inLine)
 	if err != nil {
-		host, port = "", m.Client
+		host, port = "", inLine
 	}
-	line := Setting{"server." + m.ID.String(), port, b.members[0].Where}
+	line := Setting{"server." + b.cfg.ID.String(), port, b.members[0].Where}
 	const differs = "it differs from the client address %s in %s; remove one of the two"
 	switch {
-	case disabled(b.client):
-		b.client = line
-	case !b.client.fromFlag() && !samePort(b.client.Value, port):
-		return b.client.wrong(differs, m.Client, line.Key)
+	case disabled(*portKey):
+		*portKey = line
+	case !portKey.fromFlag() && !samePort(portKey.Value, port):
+		return portKey.wrong(differs, inLine, line.Key)
 	}
-	switch static := hostOf(b.clientHost); {
-	case b.clientHost.fromFlag():
+	switch static := hostOf(*hostKey); {
+	case hostKey.fromFlag():
 	case everyInterface(static) && host != "":
-		b.clientHost = Setting{line.Key, host, line.Where}
+		*hostKey = Setting{line.Key, host, line.Where}
 	case !everyInterface(static) && !everyInterface(host) && static != host:
 		// The two may be names of one address, which ZooKeeper accepts. Only DNS could tell.
-		b.warn(b.clientHost, "the server listens here, although "+line.Key+" says "+host)
+		b.warn(*hostKey, "the server listens here, although "+line.Key+" says "+host)
 	}
 	return nil
 }

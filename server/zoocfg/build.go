@@ -17,6 +17,9 @@ type builder struct {
 	secureHost, secure   Setting
 	adminHost, adminPort Setting
 	jaas                 Setting
+	neverUsed            Setting
+	multiReadOps         Setting
+	multiReadBytes       Setting
 	jaasSection          string
 	adminOn              bool
 	members              []Setting
@@ -93,7 +96,7 @@ func (b *builder) take(s Setting) error {
 }
 
 func (b *builder) finish() error {
-	for _, step := range []func() error{b.ensemble, b.identity, b.ownAddress, b.addresses, b.certificates, b.saslUsers} {
+	for _, step := range []func() error{b.containers, b.multiReads, b.ensemble, b.identity, b.ownAddress, b.addresses, b.certificates, b.saslUsers} {
 		if err := step(); err != nil {
 			return err
 		}

@@ -29,6 +29,9 @@ var keys = map[string]func(*builder, Setting) error{
 	"maxCnxns":                  limit(func(b *builder) *int { return &b.cfg.Total }),
 	"globalOutstandingLimit":    limit(func(b *builder) *int { return &b.cfg.Outstanding }),
 
+	"multiRead.maxOps":           whole(func(b *builder) *Setting { return &b.multiReadOps }),
+	"multiRead.maxResponseBytes": whole(func(b *builder) *Setting { return &b.multiReadBytes }),
+
 	"extendedTypesEnabled":                     yes(func(b *builder) *bool { return &b.cfg.ExtendedTypes }),
 	"enforceQuota":                             yes(func(b *builder) *bool { return &b.cfg.EnforceQuota }),
 	"skipACL":                                  yes(func(b *builder) *bool { return &b.cfg.SkipACL }),
@@ -37,7 +40,7 @@ var keys = map[string]func(*builder, Setting) error{
 	"localSessionsEnabled":                     yes(func(b *builder) *bool { return &b.cfg.LocalSessions }),
 	"localSessionsUpgradingEnabled":            yes(func(b *builder) *bool { return &b.cfg.UpgradeSessions }),
 	"znode.container.checkIntervalMs":          millis(func(b *builder) *time.Duration { return &b.cfg.ContainerCheck }, 1),
-	"znode.container.maxNeverUsedIntervalMs":   millis(func(b *builder) *time.Duration { return &b.cfg.NeverUsed }, 0),
+	"znode.container.maxNeverUsedIntervalMs":   whole(func(b *builder) *Setting { return &b.neverUsed }),
 	"standaloneEnabled":                        no(func(b *builder) *bool { return &b.cfg.NeverAlone }),
 	"superDigest":                              superDigest,
 	"X509AuthenticationProvider.superUser":     text(func(b *builder) *string { return &b.cfg.SuperSubject }),
@@ -94,7 +97,10 @@ func text(at func(*builder) *string) func(*builder, Setting) error {
 
 // decoded are the keys that ZooKeeper reads with Java's Integer.decode, for which a leading zero
 // means octal. In all others it means nothing.
-var decoded = []string{"jute.maxbuffer", "snapSizeLimitInKb", "maxCnxns", "znode.container.checkIntervalMs", "znode.container.maxNeverUsedIntervalMs"}
+var decoded = []string{
+	"jute.maxbuffer", "snapSizeLimitInKb", "maxCnxns", "znode.container.checkIntervalMs", "znode.container.maxNeverUsedIntervalMs",
+	"multiRead.maxOps", "multiRead.maxResponseBytes",
+}
 
 func (s Setting) integer() (n int64, ok bool) {
 	base := 10

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/node/quorum"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // ensemble reads the lines about members. A single member is a standalone server, as in ZooKeeper.
@@ -18,8 +19,12 @@ func (b *builder) ensemble() error {
 		if strings.HasPrefix(s.Key, "server.") {
 			servers++
 			s.Value = b.serverLine(s)
-			if _, err := quorum.ParseMember(s.Key + "=" + s.Value); err != nil {
+			m, err := quorum.ParseMember(s.Key + "=" + s.Value)
+			if err != nil {
 				return fmt.Errorf("%s: %w", s.Where, err)
+			}
+			if m.Secure != "" && !b.cfg.Version.Behaviors().SecureMembers {
+				return s.wrong("a second client address needs zookeeperVersion=%s", wire.Version310)
 			}
 		}
 		lines = append(lines, s.Key+"="+s.Value)
@@ -40,19 +45,19 @@ func (b *builder) ensemble() error {
 
 // serverLine rewrites the rarer forms that ZooKeeper accepts into the usual one.
 func (b *builder) serverLine(s Setting) string {
-	peers, client, _ := strings.Cut(strings.TrimRight(s.Value, ";"), ";")
-	peers, _, several := strings.Cut(peers, "|")
+	parts := strings.Split(strings.TrimRight(s.Value, ";"), ";")
+	peers, _, several := strings.Cut(parts[0], "|")
 	if several {
 		b.warn(s, "multiple addresses are not supported; only the first is used")
 	}
-	peers = strings.TrimRight(peers, ":")
-	if client == "" {
-		return peers
+	line := strings.TrimRight(peers, ":")
+	for _, client := range parts[1:] {
+		if strings.HasPrefix(client, ":") {
+			client = loopback + client
+		}
+		line += ";" + client
 	}
-	if strings.HasPrefix(client, ":") {
-		client = loopback + client
-	}
-	return peers + ";" + client
+	return line
 }
 
 // identity finds out which server this is.

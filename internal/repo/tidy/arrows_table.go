@@ -63,7 +63,7 @@ var simulationArrows = []Arrow{
 	{"scenarios/campaign", to("internal/verdict"), "counts the results that a verdict rests on"},
 	{"cmd/zoobreak", to("internal/verdict"), "exits with the verdict"},
 	{"zootest", to("internal/verdict"), "passes or fails a test by the verdict"},
-	{"internal/settings", to("history sim/fault internal/defaults"), "checks values, and warns of those without effect"},
+	{"internal/settings", to("history sim/fault wire internal/defaults"), "checks values, and warns of those without effect"},
 	{"cmd/zoobreak", to("internal/settings github.com/spf13/pflag"), "has a flag for each setting"},
 	{"zootest", to("internal/settings"), "has a flag for each setting"},
 	{"scenarios/spec", to("internal/settings"), "has a key for each setting"},

@@ -77,10 +77,7 @@ func (s *WithWords) answer(word string, _ net.Conn) (answer string, ok bool) {
 }
 
 func (s *WithWords) report() *status.Report {
-	n, version := s.Node(), "3.8.0-zoobreak"
-	if s.cfg.Version.Is39() {
-		version = "3.9.5-zoobreak"
-	}
+	n, version := s.Node(), s.cfg.Version.Behaviors().Release+"-zoobreak"
 	return &status.Report{
 		Version: status.Version{Name: version, Built: time.Unix(0, 0)}, Now: s.now, Started: s.started,
 		Node: n.Status(), Tree: n.Tree(), Watches: n.Watches(), Digests: n.Digests(), Members: n.Members(), Local: n.LocalSessions(),

@@ -725,6 +725,7 @@ public final class Zoobreak {
             "clients",
             "min-session",
             "max-session",
+            "zookeeper-version",
             "apache",
             "date",
             "with",

@@ -14,6 +14,8 @@ SETTINGS = {
         "time", "the shortest session timeout that ZooKeeper grants (1s)"),
     "max-session": (
         "time", "the longest session timeout that ZooKeeper grants (40s)"),
+    "zookeeper-version": (
+        "version", "what the built-in servers behave like: 3.8.0, 3.9 or 3.10 (3.8.0)"),
     "apache": (
         "", "run Apache ZooKeeper's servers in place of the built-in ones"),
     "date": (

@@ -10,6 +10,7 @@ final class SettingNames {
         "clients",
         "min-session",
         "max-session",
+        "zookeeper-version",
         "apache",
         "date",
         "with",

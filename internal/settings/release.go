@@ -1,0 +1,16 @@
+package settings
+
+import "github.com/zoobreak/zoobreak/wire"
+
+// release is a version of ZooKeeper.
+type release struct{ to *wire.Version }
+
+func (release) form() string     { return "version" }
+func (v release) String() string { return string(*v.to) }
+
+func (v release) set(text string) (err error) {
+	if *v.to, err = wire.ParseVersion(text); err != nil {
+		return mustBe(`3.8.0, 3.9 or "3.10", which needs its quotes in YAML and Python`)
+	}
+	return nil
+}
