@@ -62,7 +62,7 @@ LAST_RELEASE = 7be64f90
 OLDER = go1.25.8
 
 # The Go releases that make overlay tries: one of each that tier B supports.
-RELEASE = $(OLDER) go1.26.8 go1.27.5
+RELEASE = $(shell cat sim/exact/overlay/releases.txt)
 
 # Other builds, which must produce the same digests as this one.
 BUILDS = bin/zoobreak-$(OLDER) bin/zoobreak-arm64
@@ -142,7 +142,7 @@ help:
 	@echo '  make soak                run test-long, race-long, soak-builds, tier-c, grpc, readme-exact, installing and hours of seeds'
 	@echo '  make soak-builds         test with $(OLDER); compare digests with it, a race build and arm64 (needs qemu-user)'
 	@echo '  make soak-guests         check that tier B is deterministic over $(GUESTS) runs in each of several settings (GUESTS=20000)'
-	@echo '  make overlay             test tier B on $(RELEASE), or on another release (RELEASE=go1.28rc1)'
+	@echo '  make overlay             test tier B on $(RELEASE), or list what another release needs (RELEASE=go1.29rc1)'
 	@echo '  make readme-exact        run the examples of README.md and docs/go-servers.md in tier B'
 	@echo '  make installing          test go install and go get -tool, from a local git URL and a file-based module proxy'
 	@echo '  make tier-c              check that WebAssembly guests under wazero are deterministic'
@@ -254,9 +254,13 @@ grpc:
 readme-exact:
 	go test -count=1 -run=InTierB ./internal/repo/readme -soak.exact
 
-# Lists every edit that does not fit. If all do, it runs the tests of tier B on that release.
+# Lists what a release of Go needs (docs/design/go-releases.md). If it needs nothing, the tests that depend on its runtime follow.
 overlay:
-	for release in $(RELEASE); do LONG_TESTS=1 GOTOOLCHAIN=$$release go test -count=1 -failfast -timeout=30m ./sim/exact/overlay || exit 1; done
+	for release in $(RELEASE); do export LONG_TESTS=1 GOTOOLCHAIN=$$release; \
+		go test -count=1 -v -run=^TestPort ./sim/exact/overlay && \
+		go test -count=1 ./internal/host/bubbleclock ./internal/host/gotest ./internal/cli/codecov && \
+		go test -count=1 -run=ThreadsID ./internal/host/trap/child && \
+		go test -count=1 -failfast -timeout=30m -skip=^TestPort ./sim/exact/overlay || exit 1; done
 
 tier-c:
 	cd internal/repo/wasi && go test -count=1 -v .

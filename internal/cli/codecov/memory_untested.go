@@ -1,4 +1,4 @@
-//go:build go1.28
+//go:build go1.29
 
 package codecov
 
@@ -12,5 +12,5 @@ func counterMemory() []atomic.Uint32 { return nil }
 
 // Supported returns an error if the counters of this Go release cannot be read.
 func Supported() error {
-	return fmt.Errorf("this zoobreak reads the coverage counters of Go 1.25 to 1.27, not of %s", runtime.Version())
+	return fmt.Errorf("this zoobreak cannot read the coverage counters of %s", runtime.Version())
 }

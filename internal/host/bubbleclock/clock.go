@@ -1,4 +1,4 @@
-//go:build !go1.28 && !race
+//go:build !go1.29 && !race
 
 package bubbleclock
 

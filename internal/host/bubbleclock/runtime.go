@@ -1,4 +1,4 @@
-//go:build !go1.28 && !race
+//go:build !go1.29 && !race
 
 package bubbleclock
 
@@ -8,12 +8,12 @@ import (
 	"unsafe"
 )
 
-// These types have the layout of runtime.timeTimer, runtime.timers and runtime.synctestBubble in Go 1.25 to 1.27.
-// Compare them with a new release before its build constraint admits that.
+// These types have the layout of runtime.timeTimer, runtime.timers and runtime.synctestBubble in the releases that
+// the build constraint admits. make overlay compares them with a new release.
 
 type timer struct {
 	_ unsafe.Pointer // channel
-	_ bool
+	_ uintptr        // a flag, or since Go 1.28 a pointer
 	timerState
 }
 

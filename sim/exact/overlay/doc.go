@@ -28,5 +28,8 @@
 //	@@ every @@  any text, also part of a line, at one or more places; all are replaced
 //	@@ or @@     in place of the previous hunk, for releases that it does not fit
 //
-// There is no fuzzy matching. A release that any hunk does not fit is refused.
+// There is no fuzzy matching. A release that any hunk does not fit is refused. An added file that only some releases
+// can compile has a build constraint.
+//
+// The file releases.txt lists the tested releases. docs/design/go-releases.md says how to add one.
 package overlay

@@ -17,7 +17,8 @@ type UnfitError struct {
 
 // Error implements error.
 func (e *UnfitError) Error() string {
-	return fmt.Sprintf("%s is not supported: zoobreak test works with %s; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=go1.27.0 (%s: %v)", e.Release, supported(), e.File, e.Why)
+	return fmt.Sprintf("%s is not supported: zoobreak test works with %s; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=%s (%s: %v)",
+		e.Release, supported(), recommended(), e.File, e.Why)
 }
 
 // Unwrap returns why.

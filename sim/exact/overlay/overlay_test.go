@@ -19,22 +19,23 @@ func originals(t *testing.T) string {
 	return filepath.Join(s.GOROOT, "src")
 }
 
-// Every edit that does not fit is reported, so that a new release can be ported in one go.
-func TestTheInstalledReleaseFits(t *testing.T) {
-	files, dir := map[string][]byte{}, originals(t)
-	for _, e := range edits() {
-		if err := e.applyTo(files, dir); err != nil {
-			t.Errorf("%s: %s: %v", runtime.Version(), e[0].file, err)
-		}
-	}
-	require.Greater(t, len(files), 10)
-}
-
 func TestAnUntestedReleaseMustCompile(t *testing.T) {
 	broken := Toolchain{Release: "go1.27rc1", Go: "go", Env: []string{"GOFLAGS=-overlay=" + filepath.Join(t.TempDir(), "missing.json")}}
 	require.NoError(t, broken.verify(), "a tested release is not compiled")
 	broken.Release = "go1.99.0"
-	require.ErrorContains(t, broken.verify(), "go1.99.0 is not supported: zoobreak test works with Go 1.25, 1.26 and 1.27")
+	require.ErrorContains(t, broken.verify(), "go1.99.0 is not supported: zoobreak test works with Go 1.25, 1.26, 1.27")
+}
+
+func TestACandidateVouchesOnlyForItself(t *testing.T) {
+	defer func(rows []string) { tested = rows }(tested)
+	tested = []string{"go1.40.2", "go1.41.5", "go1.42rc1"}
+	for release, want := range map[string]bool{
+		"go1.41.0": true, "go1.41.9 X:jsonv2": true, "go1.42rc1": true, "go1.42rc2": false, "go1.42.0": false, "go1.39.1": false,
+	} {
+		require.Equal(t, want, isTested(release), release)
+	}
+	require.Equal(t, "Go 1.40, 1.41 and 1.42rc1", supported())
+	require.Equal(t, "go1.41.5", recommended())
 }
 
 // A release that is not as expected is refused, with the name of the file: half of a scheduler
@@ -56,7 +57,7 @@ func TestAnUnknownRuntimeIsRefused(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, file), source, 0o666))
 	}
 	_, err = patch("go1.99", dir)
-	require.Regexp(t, `^go1.99 is not supported: zoobreak test works with Go 1.25, 1.26 and 1.27; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=go1.27.0 \(runtime/sema.go: the hunk at scheduler.diff:\d+ matches more than once\)$`, err.Error())
+	require.Regexp(t, `^go1.99 is not supported: zoobreak test works with Go 1.25, .*; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=go1\.\d+\.\d+ \(runtime/sema.go: the hunk at scheduler.diff:\d+ matches more than once\)$`, err.Error())
 	require.NoError(t, os.Remove(filepath.Join(dir, "runtime/time.go")))
 	_, err = patch("go1.99", dir)
 	require.ErrorContains(t, err, "(runtime/time.go: open ")
