@@ -1,20 +1,31 @@
 package zootest
 
 import (
+	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
 // listedBranches is how many unreached error-handling branches a test logs.
 const listedBranches = 100
 
+// goRelease has built this test. It is a variable for the tests of this package.
+var goRelease = runtime.Version()
+
 // codeTally returns nil unless the test was built with -cover.
 func (h *hunt) codeTally() *codecov.Tally {
 	h.t.Helper()
+	wanted := h.settings.Cover || testing.CoverMode() != ""
+	if err := codecov.Supported(goRelease); err != nil && wanted {
+		const lost = "the hunt reports no coverage, and coverage guides no search"
+		h.warn(reports.Warning{Warning: warnings.ModeLost("cover", goRelease, lost, err.Error())})
+		return nil
+	}
 	if testing.CoverMode() == "" {
 		if h.settings.Cover {
 			h.t.Log("zootest: the coverage of a Go test needs go test -v -cover")
@@ -29,9 +40,6 @@ func (h *hunt) codeTally() *codecov.Tally {
 }
 
 func (h *hunt) newTally() (*codecov.Tally, error) {
-	if err := codecov.Supported(); err != nil {
-		return nil, err
-	}
 	if !codecov.Instrumented() {
 		return nil, codecov.ErrNothingUnderTest
 	}

@@ -157,6 +157,7 @@ func (h *hunt) admitSettings() {
 	for _, w := range h.settings.Warnings {
 		h.warn(reports.Warning{Warning: w})
 	}
+	h.warnOfLostTierB()
 	if h.settings.Has(settings.Threads) && h.scenario.HasInProcessGuests() && !guest.Exact {
 		h.warnOfLostMode("threads", "SlowThreads delays no goroutine under plain go test: run this test with zoobreak test")
 	}

@@ -1,16 +1,19 @@
 package zootest
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"testing"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
+	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // warn prints the warnings that the test does not accept, because the log of a test that passes is shown under -v only.
@@ -60,7 +63,18 @@ func warnOfStockRuntime(h *hunt) {
 	h.warnOfLostMode("faults of clients", text)
 }
 
+// warnOfLostTierB reports that zoobreak test has fallen back to the stock runtime, if that matters to this test.
+func (h *hunt) warnOfLostTierB() {
+	var w history.Warning
+	if json.Unmarshal([]byte(os.Getenv(self.TierBLostEnv)), &w) == nil && !guest.Exact && h.scenario.HasInProcessGuests() {
+		h.warn(reports.Warning{Warning: w})
+	}
+}
+
 // warnOfLostMode keeps the kind under which released tests accept it.
 func (h *hunt) warnOfLostMode(subject, text string) {
+	if os.Getenv(self.TierBLostEnv) != "" { // the text advises zoobreak test, which is what runs this test
+		text = "left out on the stock Go runtime: " + subject
+	}
 	h.warn(reports.Warning{Warning: history.Warning{Kind: warnings.SettingIgnored, Subject: subject, Message: text, Level: warnings.Level2}})
 }

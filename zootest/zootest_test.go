@@ -53,6 +53,10 @@ var victims = []testing.InternalTest{
 		Hunt(t, World{Clients: 2, Duration: 3 * time.Second}, unlocked, Expect("ME-effect: update lost with a live session"))
 	}},
 	{Name: "Few", F: func(t *testing.T) { Hunt(t, World{Servers: 1, Clients: 1, Duration: 3 * time.Second}, alone, Seeds(2)) }},
+	{Name: "CoveredByALaterGo", F: func(t *testing.T) {
+		goRelease = "go1.99.0"
+		Hunt(t, World{Servers: 1, Clients: 1, Duration: 3 * time.Second}, alone, Setting("cover", "true"))
+	}},
 	{Name: "Racy", F: func(t *testing.T) { Hunt(t, World{Servers: 1, Clients: 2, Duration: time.Second}, racy) }},
 	{Name: "Gap", F: func(t *testing.T) { Hunt(t, World{Clients: 2, Duration: 3 * time.Second}, forgotten) }},
 	{Name: "Nested", F: func(t *testing.T) {

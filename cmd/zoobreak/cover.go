@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
 	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/warnings"
@@ -35,6 +36,9 @@ func (f huntFlags) pool(c *cobra.Command, hunted []*scenarios.Scenario) (*worker
 			return pool, tally, nil
 		}
 		warnNow(c.ErrOrStderr(), warnings.ToolchainLimit, "no code coverage, so only server states guide the search: %v", err)
+		if err := refuseIfStrict(history.Warning{Kind: warnings.ToolchainLimit, Subject: "cover"}, hunted); err != nil {
+			return nil, nil, err
+		}
 	}
 	pool, err := newPool(f.set.Workers)
 	return pool, nil, err
@@ -63,9 +67,6 @@ func instrumentedPool(workers int) (*worker.Pool, *codecov.Tally, error) {
 
 // instrumentedCopy returns this program, built with coverage counters in the server, the client and the recipes.
 func instrumentedCopy() (file string, err error) {
-	if err := codecov.Supported(); err != nil {
-		return "", err
-	}
 	if err := self.NeedGo(); err != nil {
 		return "", err
 	}
@@ -82,6 +83,13 @@ func instrumentedCopy() (file string, err error) {
 		goCommand = t.Command
 	} else if flags, _ := goCommand("", "env", "GOFLAGS").Output(); bytes.Contains(flags, []byte("-overlay")) {
 		return "", errors.New("GOFLAGS has an -overlay, which go build -cover would ignore")
+	}
+	release, err := goCommand("", "env", "GOVERSION").Output() // it need not be the one that has built this program
+	if err != nil {
+		return "", fmt.Errorf("go env: %w", err)
+	}
+	if err := codecov.Supported(string(bytes.TrimSpace(release))); err != nil {
+		return "", err
 	}
 	progress := watchBuild("with coverage counters")
 	defer progress.done()

@@ -181,11 +181,16 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 	}
 	defer os.RemoveAll(dir)
 	file := filepath.Join(dir, "told")
-	test, err := goTestIn(k.dir, k.needsTierB(), k.tags, "-count=1", "-timeout=0", "-run", k.pattern(), ".") // a refresh hunts for each plan
+	inTierB, unavailable := k.needsTierB()
+	test, err := goTestIn(k.dir, inTierB, k.tags, "-count=1", "-timeout=0", "-run", k.pattern(), ".") // a refresh hunts for each plan
 	if err != nil {
 		return nil, err
 	}
 	test.Env = slices.Concat(test.Environ(), k.env, []string{campaign.PlansEnv + "=" + file})
+	if unavailable != nil {
+		warnOfFallBack(unavailable)
+		test.Env = append(test.Env, tierBLostVariable(unavailable))
+	}
 	if refresh {
 		test.Env = append(test.Env, campaign.RefreshEnv+"=true")
 	}
@@ -218,15 +223,18 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 }
 
 // needsTierB reports whether the stock Go runtime cannot run one of the plans, or one was saved in tier B and that tier is
-// available: tier A may stall where tier B does not, and would call a fixed plan failing.
-func (k keeper) needsTierB() bool {
-	return slices.ContainsFunc(k.repros, func(r *campaign.Repro) bool {
-		if r == nil || tier(r.Tier) != tierB {
-			return false
-		}
-		_, unavailable := exactToolchain("")
-		return r.NeedsTierB() || unavailable == nil && tier(os.Getenv(tierEnv)) != tierA
-	})
+// available: tier A may stall where tier B does not, and would call a fixed plan failing. If it is wanted and not available,
+// the error says why.
+func (k keeper) needsTierB() (needs bool, unavailable error) {
+	ofTierB := slices.DeleteFunc(slices.Clone(k.repros), func(r *campaign.Repro) bool { return r == nil || tier(r.Tier) != tierB })
+	if slices.ContainsFunc(ofTierB, (*campaign.Repro).NeedsTierB) {
+		return true, nil
+	}
+	if len(ofTierB) == 0 || tier(os.Getenv(tierEnv)) == tierA {
+		return false, nil
+	}
+	_, unavailable = exactToolchain("")
+	return unavailable == nil, unavailable
 }
 
 // pattern means the tests whose plans can be read; of a file that cannot, its name says which test it is for.

@@ -88,10 +88,12 @@ func goTest(own map[string]string, args []string) error {
 	}
 	c := exec.Command("go", append([]string{"test"}, args...)...)
 	if t != tierA {
-		if inTierB, err := exactGoTest(args); err == nil {
+		if inTierB, why := exactGoTest(args); why == nil {
 			c = inTierB
-		} else if err := fallBack(t, err); err != nil {
+		} else if err := fallBack(t, why); err != nil {
 			return err
+		} else {
+			env = append(env, tierBLostVariable(why))
 		}
 	}
 	relay, stopRelay := progress.Relay(os.Stderr)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -10,7 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/cli/self"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/exact/overlay"
@@ -64,16 +67,42 @@ func exactlyAfter(first func(), c *cobra.Command, chosen ...*scenarios.Scenario)
 	case guest.Exact || t == tierA:
 		return nil
 	}
-	return fallBack(t, becomeExact(first))
+	why := becomeExact(first)
+	if err := fallBack(t, why); err != nil {
+		return err
+	}
+	return refuseIfStrict(tierBLost(why), chosen)
 }
 
+// onlyInTierB is what a program loses on the stock runtime.
+const onlyInTierB = "exact replays, simulated net and os, and the pauses, kills, clock faults and slowness of Go programs"
+
 // fallBack is the end of an attempt at tier B that failed.
-func fallBack(t tier, err error) error {
+func fallBack(t tier, why error) error {
 	if t == tierB {
-		return usage("--tier B: %v", err)
+		return usage("--tier B: %v", why)
 	}
-	warnNow(os.Stderr, warnings.ToolchainLimit, "running on the stock Go runtime, where a replay may differ: %v", err)
+	warnOfFallBack(why)
 	return nil
+}
+
+func warnOfFallBack(why error) {
+	warnNow(os.Stderr, warnings.ToolchainLimit, "running on the stock Go runtime, without %s: %v", onlyInTierB, why)
+}
+
+// tierBLost returns the warning of each test that falls back. It leaves out the compiler's errors, which fallBack prints once.
+func tierBLost(why error) history.Warning {
+	const mode, lost = "tier B", "the test runs without " + onlyInTierB
+	if unfit := new(overlay.UnfitError); errors.As(why, &unfit) {
+		return warnings.ModeLost(mode, unfit.Release, lost, "select an earlier release of Go with GOTOOLCHAIN, or update zoobreak")
+	}
+	return warnings.ModeLost(mode, "this build", lost, printable.Line(why.Error()))
+}
+
+// tierBLostVariable makes the tests of a go test that falls back give that warning.
+func tierBLostVariable(why error) string {
+	text, _ := json.Marshal(tierBLost(why)) // strings always encode
+	return self.TierBLostEnv + "=" + string(text)
 }
 
 // exactToolchain returns the go command of a directory, set up to build for tier B.

@@ -1,6 +1,7 @@
 package main_test
 
 import (
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -16,7 +17,8 @@ func TestTierBIsNotGivenUpSilently(t *testing.T) {
 	t.Setenv("ZOOBREAK_TIER", "")
 	r := zoobreak(t, "run", "lock-calm", "--seed", "1")
 	require.Equal(t, 0, r.code, r.err)
-	require.Equal(t, "zoobreak: warning: running on the stock Go runtime, where a replay may differ: "+why+
+	require.Equal(t, "zoobreak: warning: running on the stock Go runtime, without exact replays, simulated net and os, "+
+		"and the pauses, kills, clock faults and slowness of Go programs: "+why+
 		"\n  Kind:     toolchain-limit (weakens the test)\n", r.err)
 	require.Contains(t, r.out, "stock Go runtime")
 	r = zoobreak(t, "run", "lock-calm", "--seed", "1", "--tier", "B")
@@ -25,6 +27,50 @@ func TestTierBIsNotGivenUpSilently(t *testing.T) {
 	r = zoobreak(t, "run", "servers", "--seed", "1", "--tier", "B")
 	require.Equal(t, 0, r.code, "there are no guests: "+r.err)
 	require.Empty(t, r.err)
+}
+
+// laterGo is a go command of a release that no edit fits. For go test it prints what the tests would be told.
+const laterGo = `#!/bin/sh
+case "$*" in
+"env -json"*) echo '{"GOVERSION": "go1.99.0", "GOROOT": "/nowhere"}' ;;
+"env GOVERSION") echo go1.99.0 ;;
+test*) echo "told: $ZOOBREAK_TIER_B_LOST" ;;
+esac
+`
+
+func useALaterGo(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "go"), []byte(laterGo), 0o777))
+	t.Setenv("PATH", dir)
+	t.Setenv("ZOOBREAK_TIER", "")
+}
+
+func TestTestsAreToldThatTierBIsLost(t *testing.T) {
+	useALaterGo(t)
+	r := zoobreak(t, "test", ".")
+	require.Equal(t, 0, r.code, r.err)
+	require.Contains(t, r.err, "go1.99.0 is not supported")
+	require.Regexp(t, `^told: \{"kind":"toolchain-limit".*tier B cannot work on go1.99.0: the test runs without exact replays.* kills`, r.out)
+	require.Equal(t, "told: \n", zoobreak(t, "test", "--tier", "A", ".").out, "nothing is lost by choice")
+}
+
+func TestAModeThatALaterGoLacksFailsOnlyAtLevel2(t *testing.T) {
+	useALaterGo(t)
+	for warning, args := range map[string][]string{
+		"slowness of Go programs: go1.99.0 is not supported": {"hunt", "lock-calm", "--seeds", "1..1", "--workers", "1"},
+		"cannot read the coverage counters of go1.99.0":      {"hunt", "servers", "--seeds", "1..1", "--workers", "1", "--cover"},
+	} {
+		for _, c := range []struct {
+			strict, accept string
+			code           int
+		}{{"1", "", 0}, {"2", "", 64}, {"2", "toolchain-limit", 0}} {
+			t.Setenv("ZOOBREAK_STRICT", c.strict)
+			t.Setenv("ZOOBREAK_ACCEPT", c.accept)
+			r := zoobreak(t, args...)
+			require.Equal(t, c.code, r.code, "%v, %+v: %s", args, c, r.err)
+			require.Contains(t, r.err, warning)
+		}
+	}
 }
 
 // The first hunt prints a finding before it builds its tier B copy, which here has no place to go.

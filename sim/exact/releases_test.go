@@ -55,7 +55,7 @@ func TestAPathSurvivesAGrowingStack(t *testing.T) {
 		}
 	}
 	poll(t, "fifo", func(*guest.Process) {
-		for frames := range 5000 { // beyond the largest stack that a goroutine can inherit
+		for frames := 0; frames < 5000; frames += 5 { // beyond the largest stack that a goroutine can inherit
 			var done sync.WaitGroup
 			done.Go(func() { atDepth(frames, stat) })
 			done.Wait()

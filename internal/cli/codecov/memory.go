@@ -27,6 +27,3 @@ func counterMemory() []atomic.Uint32 {
 	}
 	return nil
 }
-
-// Supported returns an error if the counters of this Go release cannot be read.
-func Supported() error { return nil }

@@ -78,7 +78,7 @@ func TestAnErrorDoesNotHideThoseOfImporters(t *testing.T) {
 // the last tested one.
 var constrained = []string{"internal/host/bubbleclock", "internal/cli/codecov"}
 
-var releaseConstraint = regexp.MustCompile(`\A(//go:build !?)go1\.\d+`)
+var releaseConstraint = regexp.MustCompile(`(\A//go:build !?|firstUntested = ")go1\.\d+`)
 
 func TestPortTheBuildConstraintsFollowTheTable(t *testing.T) {
 	minor, err := strconv.Atoi(strings.TrimPrefix(version.Lang(tested[len(tested)-1]), "go1."))
