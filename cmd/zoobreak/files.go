@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/host/container/store"
+	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
@@ -125,7 +126,7 @@ func hasPrograms(file string) bool {
 		Compose json.RawMessage
 		Checker json.RawMessage
 	}
-	text, _ := os.ReadFile(file) // readScenario reports what is wrong with it
+	text, _ := memlimit.ReadFile(file) // readScenario reports what is wrong with it
 	text, _ = textfile.Decode(text)
 	if json.Unmarshal(text, &keys) != nil {
 		json.Unmarshal(pasted.Repair(text), &keys) // as readScenario would

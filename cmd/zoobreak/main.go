@@ -64,6 +64,7 @@ func main() {
 		return
 	}
 	c := root()
+	c.PersistentPreRunE = tryLargeInput // not in root, because only this program can run itself again
 	c.SetOut(printable.NewWriter(os.Stdout))
 	c.SetErr(printable.NewWriter(os.Stderr))
 	err := c.Execute()

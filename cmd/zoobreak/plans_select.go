@@ -12,6 +12,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
@@ -73,7 +74,7 @@ func (f *plansFlags) scenarioExists(name string) bool {
 // declaredName returns the name of a file's scenario. It does not build the scenario, whose programs may not be installed.
 func declaredName(file string) string {
 	var header struct{ Name string }
-	if text, err := os.ReadFile(file); err != nil || yaml.Unmarshal(text, &header) != nil {
+	if text, err := memlimit.ReadFile(file); err != nil || yaml.Unmarshal(text, &header) != nil {
 		return ""
 	}
 	return cmp.Or(header.Name, strings.TrimSuffix(filepath.Base(file), filepath.Ext(file)))

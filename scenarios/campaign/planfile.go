@@ -6,6 +6,8 @@ import (
 	"io"
 	"os"
 	"regexp"
+
+	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
 )
 
 // A plan has no largest size, because its operations carry users' data. But only zoobreak writes large ones, so a large file
@@ -45,7 +47,7 @@ func readPlanFile(path string) ([]byte, error) {
 		return nil, err
 	}
 	defer f.Close()
-	fits := max(largePlan, int(min(memoryRoom(os.DirFS("/"))/copiesOfPlan, hugePlan)))
+	fits := max(largePlan, int(min(memlimit.Room()/copiesOfPlan, hugePlan)))
 	tooLarge := &tooLargeError{path: path, limit: fits, forMemory: fits < hugePlan}
 	if info, err := f.Stat(); err == nil && info.Size() > hugePlan {
 		return nil, &tooLargeError{path: path, limit: hugePlan}

@@ -5,12 +5,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"reflect"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
@@ -32,7 +32,7 @@ type fileSource struct {
 // ReadBeside returns the scenario in which clients run beside the servers of the named file, and beside ZooKeeper. Clients is
 // the JSON of a scenario file. Its name counts, and its lists follow those of the file. Its commands start in the current directory.
 func (fileSource) ReadBeside(name string, clients []byte, r settings.Request) (*scenarios.Scenario, *File, error) {
-	file, err := os.ReadFile(name)
+	file, err := memlimit.ReadFile(name)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -3,7 +3,6 @@ package spec
 import (
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"reflect"
 	"regexp"
@@ -16,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
@@ -41,7 +41,7 @@ func Open(name string) *scenarios.Scenario {
 func ReadFile(name string) (*scenarios.Scenario, *File, error) { return readFile(name, additions{}) }
 
 func readFile(name string, added additions) (*scenarios.Scenario, *File, error) {
-	text, err := os.ReadFile(name)
+	text, err := memlimit.ReadFile(name)
 	if err != nil {
 		return nil, nil, err
 	}

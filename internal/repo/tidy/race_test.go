@@ -30,6 +30,7 @@ var unraced = map[string]string{
 	"internal/cli/codecov":                   "it starts the go command",
 	"internal/host/trap":                     "it starts no goroutine: the threads are those of other processes",
 	"internal/lib/gojson":                    "it starts no goroutine",
+	"internal/lib/memlimit":                  "it starts no goroutine",
 	"internal/lib/ownfiles":                  "it starts no goroutine",
 	"internal/lib/secret":                    "it starts no goroutine",
 	"internal/regression":                    "it starts no goroutine",

@@ -54,6 +54,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/lib/gojson", "reaches unexported fields through pointers"},
 	{"internal/host/stagger", "sleeps on the goroutine of a guest"},
 	{"internal/lib/lifeline", "starts processes, and passes signals on"},
+	{"internal/lib/memlimit", "reads the limits of this process, and starts another"},
 	{"internal/lib/secret", "reads the environment, and looks for real files"},
 	{"internal/host/inputs", "sums real files"},
 	{"internal/lib/ownfiles", "marks and recognizes real files"},

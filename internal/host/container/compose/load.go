@@ -16,6 +16,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
+	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
 )
 
 // Options are what a scenario file says about a Compose file. The lists name services.
@@ -66,7 +67,7 @@ func Load(o Options) (*Project, error) {
 
 func parse(o Options, taken variables) (*types.Project, error) {
 	options, err := cli.NewProjectOptions(o.Files,
-		cli.WithOsEnv, cli.WithEnvFiles(), cli.WithDotEnv, cli.WithDefaultProfiles(o.Profiles...),
+		cli.WithOsEnv, cli.WithEnvFiles(), admitSizes, cli.WithDotEnv, cli.WithDefaultProfiles(o.Profiles...),
 		cli.WithLoadOptions(taken.watch), cli.WithoutEnvironmentResolution, nameAnyDirectory)
 	if err != nil {
 		return nil, err
@@ -79,6 +80,11 @@ func parse(o Options, taken variables) (*types.Project, error) {
 		if slices.Contains(o.Without, name) { // its env_file need not exist
 			s.EnvFiles = nil
 			file.Services[name] = s
+		}
+		for _, f := range s.EnvFiles {
+			if err := memlimit.Admit(f.Path); err != nil {
+				return nil, err
+			}
 		}
 	}
 	return file.WithServicesEnvironmentResolved(false)

@@ -1,16 +1,19 @@
-package campaign
+package memlimit
 
 import (
 	"io/fs"
 	"math"
+	"os"
 	"path"
 	"strconv"
 	"strings"
 )
 
-// memoryRoom returns how many bytes this process may take under the limits of ulimit and of its control groups. Go cannot
-// recover from a failed allocation. Without Linux's files there is no limit.
-func memoryRoom(root fs.FS) int64 {
+// Room returns how many bytes this process may take under the limits of ulimit and of its control groups. Without a limit, or
+// without Linux's files, it is math.MaxInt64.
+func Room() int64 { return roomIn(os.DirFS("/")) }
+
+func roomIn(root fs.FS) int64 {
 	room := int64(math.MaxInt64)
 	for limit, usage := range map[string]string{"Max address space": "VmSize:", "Max data size": "VmData:"} {
 		if bytes, ok := numberAfter(root, "proc/self/limits", limit); ok {

@@ -1,4 +1,4 @@
-package campaign
+package memlimit
 
 import (
 	"math"
@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestTheTightestLimitDecidesTheRoomForAPlan(t *testing.T) {
+func TestTheTightestLimitDecidesTheRoom(t *testing.T) {
 	root := fstest.MapFS{}
 	for _, step := range []struct {
 		file, text string
@@ -21,6 +21,6 @@ func TestTheTightestLimitDecidesTheRoomForAPlan(t *testing.T) {
 		{"proc/self/cgroup", "0::/ci/job\n", 5000},
 	} {
 		root[step.file] = &fstest.MapFile{Data: []byte(step.text)}
-		require.Equal(t, step.want, memoryRoom(root), step.file)
+		require.Equal(t, step.want, roomIn(root), step.file)
 	}
 }
