@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.data.Stat;
-import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.integration.zookeeper.lock.ZookeeperLockRegistry;
 import org.springframework.messaging.MessagingException;
 import org.springframework.stereotype.Service;
 
@@ -16,9 +16,9 @@ public class Invoices {
     private static final String PATH = "/invoices";
 
     private final CuratorFramework zk;
-    private final LockRegistry locks;
+    private final ZookeeperLockRegistry locks;
 
-    Invoices(CuratorFramework zk, LockRegistry locks) {
+    Invoices(CuratorFramework zk, ZookeeperLockRegistry locks) {
         this.zk = zk;
         this.locks = locks;
     }
