@@ -59,7 +59,7 @@ var Table = []Defect{
 		Effect: "A disconnect drops the watch of DoubleBarrier.enter or leave. The call never returns, and the other parties wait too.",
 	},
 	{
-		Name: "kazoo/double-barrier-retry", Library: Library{"kazoo", "2.11"}, recognize: entersAgain, recipe: kazooBarriers, blocks: true,
+		Name: "kazoo/double-barrier-retry", Library: kazoo, recognize: entersAgain, recipe: kazooBarriers, blocks: true,
 		Effect: "After a disconnect, DoubleBarrier.enter starts again. If another party has begun to leave by then, it never returns.",
 	},
 	{
@@ -84,7 +84,7 @@ var Table = []Defect{
 	},
 	{
 		Name: "kazoo/children-watch", Library: kazoo, recognize: childrenWatchStops, recipe: []string{"kazoo/recipe/watchers.py"},
-		Effect: "If the connection breaks again just after a reconnect, ChildrenWatch stops for good.",
+		Effect: "If the connection breaks again just after a reconnect, ChildrenWatch misses all changes until the next reconnect.",
 	},
 	{
 		Name: "kazoo/start-timeout", Library: kazoo, recognize: startTimesOut,

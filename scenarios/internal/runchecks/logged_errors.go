@@ -7,7 +7,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 )
 
 // loggedMistake is a programming error in the output of a process.
@@ -15,6 +17,8 @@ type loggedMistake struct {
 	line *history.Op
 	frames.Error
 	place *history.Site // nil without a trace
+	// repeats are the later ones of the same type and place.
+	repeats []loggedMistake
 }
 
 func (m loggedMistake) subject() string {
@@ -41,7 +45,9 @@ func loggedMistakes(log *history.Log) (all []loggedMistake) {
 	}
 	for i, m := range found {
 		m.place = frames.RaisedAt(lines[m.line.Client], numbers[i])
-		if !slices.ContainsFunc(all, func(other loggedMistake) bool { return other.subject() == m.subject() }) {
+		if k := slices.IndexFunc(all, func(other loggedMistake) bool { return other.subject() == m.subject() }); k >= 0 {
+			all[k].repeats = append(all[k].repeats, m)
+		} else {
 			all = append(all, m)
 		}
 	}
@@ -63,17 +69,33 @@ func LoggedErrors(log *history.Log) (all []history.Warning) {
 		if m.line.Call < log.Facts[first].Seq || endsSomething(log, m) {
 			continue
 		}
-		where := ""
-		if m.place != nil {
-			where = fmt.Sprintf(" from %s:%d (%s)", path.Base(m.place.File), m.place.Line, m.place.Function)
-		}
-		all = append(all, history.Warning{
-			Kind: warnings.LoggedError, Subject: m.subject(),
-			Message: fmt.Sprintf("at %s, and only with faults, %s logs a programming error%s: %.200s", m.line.CallAt, log.HostName(m.line.Client), where, m.Text),
-			Remedy:  "fix it, since the code that it interrupted may have left its work undone",
-		})
+		all = append(all, m.warning(log))
 	}
 	return all
+}
+
+// warning has the same kind and subject whoever is to blame, because tests accept it by those.
+func (m loggedMistake) warning(log *history.Log) history.Warning {
+	what, remedy := "a programming error", "fix it, since the code that it interrupted may have left its work undone"
+	if d, named := m.defect(log); named && d.Workaround != "" {
+		what = fmt.Sprintf("the exception of %s, a known defect of %s", d.Name, d.Title)
+		remedy = fmt.Sprintf("%s (see zoobreak's %s); if the program does that, accept this warning", d.Workaround, d.Example)
+	} else if m.place != nil {
+		what += fmt.Sprintf(" from %s:%d (%s)", path.Base(m.place.File), m.place.Line, m.place.Function)
+	}
+	message := fmt.Sprintf("at %s, and only with faults, %s logs %s: %.200s", m.line.CallAt, log.HostName(m.line.Client), what, m.Text)
+	return history.Warning{Kind: warnings.LoggedError, Subject: m.subject(), Message: message, Remedy: remedy}
+}
+
+// defect returns the defect of a library that explains all its occurrences. Without a trace, the user's own errors have the same subject.
+func (m loggedMistake) defect(log *history.Log) (d defects.Defect, named bool) {
+	x := held.Of(log)
+	isUnexplained := func(later loggedMistake) bool {
+		other, _ := defects.OfLogged(x, later.line, later.Error)
+		return other.Name != d.Name
+	}
+	d, named = defects.OfLogged(x, m.line, m.Error)
+	return d, named && !slices.ContainsFunc(m.repeats, isUnexplained)
 }
 
 // endsSomething reports whether an error of that type has ended the process or a part of it, which other rules report.
