@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -127,12 +128,15 @@ func TestAnAssertionInAThreadFailsOnlyATestOfAFramework(t *testing.T) {
 		return
 	}
 	l.shell("/usr/bin/javac -d classes Asserts.java SimulatedTest.java")
-	for main, want := range map[string]string{
-		"example.Asserts":        "warning: background-crash is violated",
-		"zoobreak.SimulatedTest": "rule background-crash [bug]",
+	const warning, finding = "warning: background-crash is violated", "rule background-crash [bug]"
+	for command, want := range map[string]string{
+		"example.Asserts":                warning,
+		"zoobreak.SimulatedTest":         finding,
+		"zoobreak.SimulatedTest check":   finding,
+		"zoobreak.SimulatedTest purpose": warning,
 	} {
-		l.program = []string{"java", "-cp", "classes", main}
+		l.program = strings.Fields("java -cp classes " + command)
 		r := l.zoobreak("run", "--no-ensemble", "--no-faults")
-		require.Contains(t, r.out+r.err, want)
+		require.Contains(t, r.out+r.err, want, command)
 	}
 }

@@ -51,6 +51,7 @@ type Rules struct {
 
 	UnrelocatedArchives bool // Java 17 to 20 crashes when it links an archived class with subroutines
 	UnrehearsedJVMs     bool // the JVM of a JUnit test compiles nothing ahead of the snapshot
+	RehearsedSelectors  bool // that JVM opens a selector before the test can configure the network, unless its class path names such a setting
 	SmallModuleArchives bool // a JUnit test whose jars have over 6,000 classes has an archive of its own
 	ArchivePerTest      bool // each JUnit test has the class-data archive of a training run of its own
 	EditsKeepPath       bool // a plan shows its saved PATH even after an edit, and so shares no start-up with the seeds
@@ -61,6 +62,10 @@ type Rules struct {
 	NarrowDelays bool
 	// ThreadAssertionsWarn treats an assertion that ends a thread of a client like any other exception there.
 	ThreadAssertionsWarn bool
+	// ThrowingTasksFail takes a task that only throws an AssertionError for a failed assertion of its test.
+	ThrowingTasksFail bool
+	// TestSetsByName spares the writes of a source set only if its name says that it has tests.
+	TestSetsByName bool
 	// CollectionsTakeNoTime lets a Java loop that allocates collect garbage any number of times without virtual time passing.
 	CollectionsTakeNoTime bool
 	// ChecksumsIgnored replaces the real paths in a settings file even if the project has a checksum of that file.

@@ -18,6 +18,8 @@ type BackgroundCrash struct {
 	// Command is the name of the child process. It is empty for a thread, whose Failure has no Exit either.
 	Command string `json:"command,omitempty"`
 	Failure Crash  `json:"failure"`
+	// OnPurpose says that the thread ran a task of a Java executor whose only statement throws an AssertionError.
+	OnPurpose bool `json:"on_purpose,omitempty"`
 }
 
 // ProvokedCrash is the abnormal end of a process or a thread, in a circumstance that may explain it.

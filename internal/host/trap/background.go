@@ -27,10 +27,11 @@ func (g *Guest) watchesBackground() bool {
 }
 
 // crashedBelow records a crash, with the circumstance that may explain it.
-func (g *Guest) crashedBelow(command string, f history.ProcessFailure) {
+func (g *Guest) crashedBelow(command string, f history.ProcessFailure, onPurpose bool) {
 	f.Kind = history.Crashed
 	g.noteReported(f)
 	c := recorded.ProvokedCrash{BackgroundCrash: g.crashNow(command, f), After: g.moment().After}
+	c.OnPurpose = onPurpose
 	if c.After == "" && g.refusals.causeOf(f, &g.output, c.At) != nil {
 		c.After = recorded.CallRefused
 	}
@@ -48,7 +49,8 @@ func (g *Guest) crashNow(command string, f history.ProcessFailure) recorded.Back
 }
 
 func isSameCrash(a, b recorded.BackgroundCrash) bool {
-	return a.Command == b.Command && a.Failure.Exit == b.Failure.Exit && a.Failure.Exception == b.Failure.Exception && a.Failure.Place == b.Failure.Place
+	x, y := a.Failure, b.Failure
+	return a.Command == b.Command && a.OnPurpose == b.OnPurpose && x.Exit == y.Exit && x.Exception == y.Exception && x.Place == y.Place
 }
 
 // dropFatalBackground forgets the crashes that the program has not survived, because its own exit reports them. That exit may be

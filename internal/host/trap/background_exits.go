@@ -3,6 +3,7 @@
 package trap
 
 import (
+	"bytes"
 	"cmp"
 	"path"
 	"slices"
@@ -28,10 +29,18 @@ func (p *process) isWatched() bool {
 func (t *thread) noteWrite(d *description, b []byte) {
 	if d == t.process.descriptors[syscall.Stderr].description && t.process.isWatched() {
 		t.lastWords.Add(b, t.host.guest.kernel.Now())
+		t.notePurpose(b)
 		if lines.EndsVirtualThread(b) && !t.host.rules.FewerFrames {
 			t.noteEnd()
-			t.lastWords = lines.LastWords{}
+			t.lastWords, t.diesOnPurpose = lines.LastWords{}, false
 		}
+	}
+}
+
+// notePurpose asks the JVM about an AssertionError while it is printed, because it is gone when the thread ends.
+func (t *thread) notePurpose(printed []byte) {
+	if t.process.isJava() && !t.host.rules.ThrowingTasksFail && bytes.Contains(printed, []byte("java.lang.AssertionError")) {
+		t.diesOnPurpose = t.process.futures.DiesOnPurpose(t.stopped())
 	}
 }
 
@@ -45,7 +54,7 @@ func (t *thread) noteEnd() {
 			g.unhandled().Add(unhandled.Exception{Moment: g.moment(), Part: recorded.MainThread, Text: f.Message, Stack: t.lastWords.Raised(g.kernel.Now())})
 		}
 	case f.Exception != "" && t.process.isWatched():
-		g.crashedBelow("", f)
+		g.crashedBelow("", f, t.diesOnPurpose)
 		if g.sites != nil {
 			g.sites.Raised(f.Message, t.lastWords.Raised(g.kernel.Now()))
 		}
@@ -65,7 +74,7 @@ func (p *process) noteEnd(how Exit) {
 	if slices.Contains(crashSignals, how.Signal) || how.Signal == 0 && f.Exception != "" && p.isWorker() {
 		f.Exit = how.String()
 		g.ofChildren = append(g.ofChildren[max(0, len(g.ofChildren)-maxBackgroundCrashes):], f.Message)
-		g.crashedBelow(path.Base(p.command), f)
+		g.crashedBelow(path.Base(p.command), f, false)
 	}
 }
 

@@ -49,6 +49,7 @@ func (t *thread) addJVMOptions(e *executable, s jvmStart) {
 	e.jvm = p.Launch(&program.JVM{
 		Program: jvm, Host: jvmHost{t}, IsCommand: s.isCommand, InStartup: inStartup, IsDelayed: isDelayed,
 		HasCarriers: !t.host.rules.NarrowDelays, MayRehearse: !t.host.rules.UnrehearsedJVMs,
+		RehearsesSelectors: t.host.rules.RehearsedSelectors,
 	}, isCheck)
 	e.jvm.Unlisted = slices.Concat(e.jvm.Unlisted, p.Unlisted)
 }

@@ -11,6 +11,9 @@ func (g *Guest) CallerOf(xid int32, op wire.OpCode) lostreply.Caller {
 	if g.sites != nil {
 		site := g.sites.SiteOf(xid, op)
 		c.Lines, c.Library = site.Lines, site.Library
+		if !g.config.Rules.TestSetsByName {
+			c.TestFile = g.sites.SourceOfClass(g.config.Program.TestClass())
+		}
 	}
 	return c
 }

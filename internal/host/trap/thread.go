@@ -71,8 +71,9 @@ type thread struct {
 
 	keepsConnection bool // see noteConnect
 
-	lastWords lines.LastWords
-	waiting   processes.Wait
+	lastWords     lines.LastWords
+	diesOnPurpose bool // see recorded.BackgroundCrash.OnPurpose
+	waiting       processes.Wait
 }
 
 // wait is what a stopped thread waits for.

@@ -21,6 +21,8 @@ type futures struct {
 // searchInterval limits the searches for FutureTask in a JVM that starts no thread, since a snapshot keeps all that is read.
 const searchInterval = int64(250 * time.Millisecond)
 
+func (p *process) isJava() bool { return path.Base(p.executable) == "java" }
+
 // printingThread is an unhandled.Printer.
 type printingThread struct{ *thread }
 
@@ -30,7 +32,7 @@ func (t printingThread) HasLeftProgram() bool {
 }
 
 func (t printingThread) JavaStack() []history.Site {
-	if path.Base(t.process.executable) != "java" {
+	if !t.process.isJava() {
 		return nil
 	}
 	return t.process.futures.Stack(t.stopped())
@@ -39,7 +41,7 @@ func (t printingThread) JavaStack() []history.Site {
 // watchesFutures is true for one JVM of a host at most. The runs from a snapshot share the code of the probes, and must agree on it.
 func (t *thread) watchesFutures() bool {
 	h, p := t.host, t.process
-	return p == h.first && path.Base(p.executable) == "java" && !h.rules.UnjudgedEndings && h.guest.step == nil && h.guest.runsUsersCode()
+	return p == h.first && p.isJava() && !h.rules.UnjudgedEndings && h.guest.step == nil && h.guest.runsUsersCode()
 }
 
 // searchFutures is called for each system call. An executor starts or wakes a thread before its first task runs.

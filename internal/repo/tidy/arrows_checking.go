@@ -304,6 +304,7 @@ var checkingArrows = []Arrow{
 	{"internal/histories/wordline", to("internal/histories/recorded"), "reads frames"},
 	{"internal/host/trap", to("internal/host/trap/unhandled"), "collects the exceptions that no exit code shows"},
 	{"internal/host/trap/unhandled", to("clock history internal/histories/frames internal/histories/recorded internal/histories/wordline"), "reads traces and declarations"},
+	{"internal/host/trap/program", to("internal/histories/wordline"), "reads the name of a test's class"},
 	{"internal/host/trap/unhandled", to("internal/warnings"), "gives an exception its level of strict"},
 	{"internal/host/trap", to("internal/warnings"), "says what a JVM that cannot be read has lost"},
 	{"internal/host/trap/lines", to("internal/histories/wordline"), "a test declares its failure in such words"},

@@ -17,6 +17,8 @@ type Caller struct {
 	Lines, Library []recorded.Line
 	// OutsideBody says that the test is being set up or torn down.
 	OutsideBody bool
+	// TestFile is the source file of the running test, if that is of the JVM and has been found.
+	TestFile string
 }
 
 var (
@@ -26,10 +28,19 @@ var (
 	testSupport = regexp.MustCompile(`(^|/)(tests?/|testing/|(conftest|tests?)\.py$)`)
 )
 
-// isOfTest reports whether a line is in a test, or in a file that only serves tests.
-func isOfTest(l recorded.Line) bool {
-	if m := sourceSet.FindStringSubmatch(l.File); m != nil {
-		return testSet.MatchString(m[1])
+// sourceSetOf returns the name of a file's source set, or "".
+func sourceSetOf(file string) string {
+	if m := sourceSet.FindStringSubmatch(file); m != nil {
+		return m[1]
+	}
+	return ""
+}
+
+// isOfTest reports whether a line is in a test, or in a file that only serves tests. Gradle allows any name for a source set,
+// so that of the running test counts too.
+func (c Caller) isOfTest(l recorded.Line) bool {
+	if set := sourceSetOf(l.File); set != "" {
+		return testSet.MatchString(set) || set != "main" && set == sourceSetOf(c.TestFile)
 	}
 	file := l.File
 	if _, installed, found := strings.Cut(file, "-packages/"); found {
@@ -45,7 +56,7 @@ func (c Caller) tested() []recorded.Line {
 	if c.OutsideBody {
 		return nil
 	}
-	if i := slices.IndexFunc(c.Lines, isOfTest); i >= 0 {
+	if i := slices.IndexFunc(c.Lines, c.isOfTest); i >= 0 {
 		return c.Lines[:i]
 	}
 	return c.Lines

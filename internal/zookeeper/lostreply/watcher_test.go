@@ -143,6 +143,16 @@ func TestWhichFilesAreTheTests(t *testing.T) {
 		"conftest.py": true, "tests/util.py": true, "/v/site-packages/a/tests/base.py": true,
 		"src/main/java/com/test/TestRun.java": false, "/tests/v/site-packages/a/lock.py": false, "/tests/a/lock.py": false, "latest/a.py": false,
 	} {
-		require.Equal(t, want, isOfTest(recorded.Line{File: file}), file)
+		require.Equal(t, want, Caller{}.isOfTest(recorded.Line{File: file}), file)
 	}
+}
+
+func TestTheSourceSetOfTheRunningTestIsTheTests(t *testing.T) {
+	helper, code := recorded.Line{File: "src/integration/java/a/Helper.java"}, recorded.Line{File: "src/main/java/a/Orders.java"}
+	require.False(t, Caller{}.isOfTest(helper))
+	c := Caller{TestFile: "src/integration/kotlin/a/Checks.kt"}
+	require.True(t, c.isOfTest(helper))
+	require.False(t, c.isOfTest(code))
+	require.False(t, c.isOfTest(recorded.Line{File: "src/client/java/a/Orders.java"}))
+	require.False(t, Caller{TestFile: "src/main/java/a/Checks.java"}.isOfTest(code))
 }

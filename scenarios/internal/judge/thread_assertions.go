@@ -29,10 +29,14 @@ func (j *judge) requireThreadAssertions(out *outcome.Outcome) {
 	}
 }
 
-// isThreadAssertion is false for an assert statement of a well-known library, such as an embedded server.
+// isThreadAssertion is false for an assert statement of a well-known library, such as an embedded server. It is also false for a
+// task that only throws, which checks nothing, unless the test expects that finding.
 func (j *judge) isThreadAssertion(e *entry) bool {
 	c, found := runchecks.BackgroundCrashOf(j.Log, e.Finding)
 	if !found || !slices.Contains(j.run.Tests, c.Client) || c.Command != "" || e.failure == nil || e.failure.after != "" {
+		return false
+	}
+	if c.OnPurpose && !j.run.Expected.has(e.Finding) {
 		return false
 	}
 	x := c.Failure

@@ -1,6 +1,8 @@
 package processes
 
 import (
+	"slices"
+
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
@@ -29,4 +31,18 @@ func (j *jvm) visit(t Thread, read func()) error {
 func (j *jvm) Stack(t Thread) (stack []history.Site) {
 	_ = j.visit(t, func() { stack = sitesOf(j.vm.Stack(t.Thread)) })
 	return stack
+}
+
+// DiesOnPurpose reports whether a thread is reporting the uncaught exception of an executor's task that does nothing but throw it.
+func (j *jvm) DiesOnPurpose(t Thread) (onPurpose bool) {
+	_ = j.visit(t, func() {
+		stack := j.vm.Stack(t.Thread)
+		i := slices.IndexFunc(stack, func(f remote.Frame) bool { return f.Function == "java.lang.Thread.dispatchUncaughtException" })
+		if i < 0 {
+			return
+		}
+		e := j.vm.Throwable(j.vm.Argument(stack[i], 1))
+		onPurpose = e.IsUnconditional && len(e.Stack) > 1 && e.Stack[1].Package == "java.util.concurrent"
+	})
+	return onPurpose
 }

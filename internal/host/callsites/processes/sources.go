@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
 )
 
 // sources finds the user's source files on the real machine.
@@ -84,9 +85,9 @@ func (s *sources) shown(real string) string {
 	return real
 }
 
-func isJVMSource(file string) bool {
-	return slices.Contains([]string{".java", ".kt", ".scala", ".groovy"}, path.Ext(file))
-}
+var jvmSources = []string{".java", ".kt", ".scala", ".groovy"}
+
+func isJVMSource(file string) bool { return slices.Contains(jvmSources, path.Ext(file)) }
 
 // maxEntries bounds the search of a root, which may be a home directory.
 const maxEntries = 200_000
@@ -133,4 +134,19 @@ func (s *sources) findJava(frame history.Site) string {
 	}
 	s.found[frame.File] = best
 	return best
+}
+
+// SourceOfClass returns the project's file that is named after a class of the JVM, as Lines show it, or "".
+func (c *Collector) SourceOfClass(class string) string {
+	if class == "" {
+		return ""
+	}
+	outer, _, _ := strings.Cut(class, "$")
+	name := outer[strings.LastIndexByte(outer, '.')+1:]
+	for _, extension := range jvmSources {
+		if file := c.sources.findJava(frames.Java(outer+".method", name+extension, 0)); file != "" {
+			return c.sources.shown(file)
+		}
+	}
+	return ""
 }

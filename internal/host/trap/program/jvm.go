@@ -23,6 +23,8 @@ type JVM struct {
 	HasCarriers bool
 	// MayRehearse lets zoobreak's library have parts of the JDK compiled before the test begins.
 	MayRehearse bool
+	// RehearsesSelectors is engine.Rules.RehearsedSelectors.
+	RehearsesSelectors bool
 }
 
 // JVMHost answers questions about the files of a JVM's host, which its programs may have changed.

@@ -153,7 +153,7 @@ func (j *JVM) leanOptions(scale float64) []string {
 		plain = append(plain, carriers+"8")
 	}
 	if scale == clientScale && j.rehearses() {
-		plain = append(plain, rehearsalOptions()...)
+		plain = append(plain, j.rehearsalOptions()...)
 	}
 	for _, o := range options {
 		isKnown := version >= o.first && (o.last == 0 || version <= o.last)

@@ -9,6 +9,8 @@ import (
 // A client spends about half of its time in a few hundred methods of the JDK, which its start-up hardly calls. So the class
 // Rehearsal of zoobreak's library calls them before the test, and they get low thresholds. All copies of the snapshot then
 // share the compiled code. A method that is listed here and not rehearsed is compiled again in each copy that calls it often.
+//
+// Invariant: the test cannot tell that there was a rehearsal. So that reads no system property, and loads no provider.
 
 // libraryMain is the main class with which zoobreak's library runs a test.
 const libraryMain = "zoobreak.SimulatedTest"
@@ -20,15 +22,22 @@ type earlyGroup struct {
 	names []string
 }
 
-// rehearsed is what Rehearsal calls a few more times than that.
+// selectors is the JDK's code for them. The first use of any channel fixes the provider of selectors and the settings of the network,
+// which a test may still choose. So only the plans of engine 12 rehearse it.
+var selectors = []string{
+	"sun.nio.ch.EPoll", "sun.nio.ch.EPollSelectorImpl", "sun.nio.ch.SelectorImpl", "sun.nio.ch.SelectionKeyImpl",
+	"sun.nio.ch.EventFD", "sun.nio.ch.IOUtil", "sun.nio.ch.Util", "sun.nio.ch.Util$2", "sun.nio.ch.Util$BufferCache",
+	"sun.nio.ch.FileDispatcherImpl::write0", "java.nio.channels.SelectionKey", "java.nio.channels.spi.AbstractSelector",
+	"java.nio.channels.spi.AbstractInterruptibleChannel::blockedOn", "java.nio.channels.spi.AbstractInterruptibleChannel::isOpen",
+	"java.lang.Thread::blockedOn",
+}
+
+// fewCalls is the threshold for methods that go with system calls, which each restored run replays.
+const fewCalls = 30
+
+// rehearsed is what Rehearsal calls a few more times than its thresholds.
 var rehearsed = []earlyGroup{
-	{calls: 30, names: []string{ // these go with system calls, which each restored run replays
-		"sun.nio.ch.EPoll", "sun.nio.ch.EPollSelectorImpl", "sun.nio.ch.SelectorImpl", "sun.nio.ch.SelectionKeyImpl",
-		"sun.nio.ch.EventFD", "sun.nio.ch.IOUtil", "sun.nio.ch.Util", "sun.nio.ch.Util$2", "sun.nio.ch.Util$BufferCache",
-		"sun.nio.ch.FileDispatcherImpl::write0", "java.nio.channels.SelectionKey", "java.nio.channels.spi.AbstractSelector",
-		"java.nio.channels.spi.AbstractInterruptibleChannel::blockedOn", "java.nio.channels.spi.AbstractInterruptibleChannel::isOpen",
-		"java.lang.Thread::blockedOn", "java.lang.Thread::currentThread", "java.lang.Object::getClass",
-	}},
+	{calls: fewCalls, names: []string{"java.lang.Thread::currentThread", "java.lang.Object::getClass"}},
 	{calls: 450, names: []string{
 		"java.nio.Buffer", "java.nio.ByteBuffer", "java.nio.HeapByteBuffer", "java.nio.MappedByteBuffer", "java.nio.DirectByteBuffer",
 		"java.io.DataInputStream", "java.io.DataOutputStream", "java.io.ByteArrayInputStream", "java.io.ByteArrayOutputStream",
@@ -63,19 +72,26 @@ var perRequest = earlyGroup{calls: 1500, names: []string{
 }}
 
 // rehearses is false for a restart after the branch, which no snapshot shares. It is also false for a JVM with an agent or
-// a module path, whose code maySetReadOnce does not search.
+// a module path, which may replace or watch the rehearsed classes.
 func (j *JVM) rehearses() bool {
 	if !j.MayRehearse || !j.InStartup || j.isTool() || parseCommandLine(j.Args).main != libraryMain {
 		return false
 	}
-	return j.canShare() && !slices.ContainsFunc(j.userOptions(), maySteerCompiler) && !j.maySetReadOnce()
+	if !j.canShare() || slices.ContainsFunc(j.userOptions(), maySteerCompiler) {
+		return false
+	}
+	return !j.RehearsesSelectors || !j.maySetReadOnce()
 }
 
 // rehearsalOptions scale down the thresholds that clientScale has raised. Each compilation would wake a second compiler thread
 // in vain, and each restored run would replay that.
-func rehearsalOptions() []string {
-	options := []string{"-Dzoobreak.internal.rehearse", "-XX:CICompilerCount=1", "-XX:CompileCommand=quiet"}
-	for _, group := range append(slices.Clone(rehearsed), perRequest) {
+func (j *JVM) rehearsalOptions() []string {
+	request, selectorCalls := "-Dzoobreak.internal.rehearseInMemory", perRequest.calls
+	if j.RehearsesSelectors {
+		request, selectorCalls = "-Dzoobreak.internal.rehearse", fewCalls
+	}
+	options := []string{request, "-XX:CICompilerCount=1", "-XX:CompileCommand=quiet"}
+	for _, group := range slices.Concat([]earlyGroup{{selectorCalls, selectors}}, rehearsed, []earlyGroup{perRequest}) {
 		scale := group.calls / (usualInvocations * clientScale)
 		for _, name := range group.names {
 			if !strings.Contains(name, "::") {

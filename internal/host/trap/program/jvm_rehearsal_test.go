@@ -26,9 +26,12 @@ func TestOnlyATestInTheSharedStartUpRehearses(t *testing.T) {
 	assert.False(t, rehearses("17", "java Main "+libraryMain, unchanged))
 	assert.False(t, rehearses("17", "java -XX:CompileThresholdScaling=30 "+libraryMain, unchanged))
 	assert.False(t, rehearses("17", "java --module-path=lib "+libraryMain, unchanged))
-	assert.False(t, rehearses("17", "java -cp . "+libraryMain, func(j *JVM) {
-		writeFiles(t, j.WorkDir, map[string]string{"a/Test.class": "jdk.net.hosts.file"})
-	}))
+	for _, isOld := range []bool{false, true} {
+		assert.Equal(t, !isOld, rehearses("17", "java -cp . "+libraryMain, func(j *JVM) {
+			j.RehearsesSelectors = isOld
+			writeFiles(t, j.WorkDir, map[string]string{"a/Test.class": "jdk.net.hosts.file"})
+		}))
+	}
 	assert.False(t, rehearses("17", test, func(j *JVM) { j.InStartup = false }), "a restart")
 	assert.False(t, rehearses("17", test, func(j *JVM) { j.MayRehearse = false }), "an older engine")
 }
@@ -39,11 +42,12 @@ func rehearse(t *testing.T) (compiled string, properties []string) {
 	if err != nil {
 		t.Skip("it needs a JDK")
 	}
-	const source = "../../../../cmd/zoobreak/packages/java/src/main/java/zoobreak/Rehearsal.java"
+	const source = "../../../../cmd/zoobreak/packages/java/src/main/java/zoobreak/"
 	classes, java := t.TempDir(), realPath(java)
-	out, err := exec.Command(filepath.Join(java, "../javac"), "-d", classes, source, "testdata/Rehearses.java").CombinedOutput()
+	out, err := exec.Command(filepath.Join(java, "../javac"), "-d", classes, source+"Rehearsal.java", source+"Concatenations.java", "testdata/Rehearses.java").CombinedOutput()
 	require.NoError(t, err, "%s", out)
-	options := slices.Concat((&JVM{Program: Program{Path: java, Args: []string{java}}}).leanOptions(clientScale), rehearsalOptions())
+	j := &JVM{Program: Program{Path: java, Args: []string{java}}}
+	options := slices.Concat(j.leanOptions(clientScale), j.rehearsalOptions())
 	cmd := exec.Command(java, append(options, "-XX:+PrintCompilation", "-cp", classes, "zoobreak.Rehearses")...)
 	var read strings.Builder
 	cmd.Stderr = &read
@@ -52,17 +56,13 @@ func rehearse(t *testing.T) (compiled string, properties []string) {
 	return string(out), strings.Fields(read.String())
 }
 
-func TestTheRehearsalCompilesItsClassesAndReadsOnlyKnownProperties(t *testing.T) {
+func TestTheRehearsalCompilesItsClassesAndReadsNoProperty(t *testing.T) {
 	compiled, properties := rehearse(t)
+	var names []string
 	for _, group := range rehearsed {
-		missing := slices.DeleteFunc(slices.Clone(group.names), func(name string) bool { return strings.Contains(compiled, " "+name) })
-		assert.Less(t, len(missing), len(group.names)/4, "each version of Java lacks only a few: %v", missing)
+		names = append(names, group.names...)
 	}
-	require.Contains(t, properties, "jdk.net.hosts.file")
-	withoutEffect := []string{"java.home", "os.name", "user.dir", "sun.arch.", "sun.jnu.", "jdk.image.", "impl.prefix", "jdk.net.useFastTcpLoopback"}
-	readEarlier := []string{"sun.nio.fs.", "java.lang.invoke.", "jdk.traceVirtualThreadLocals", "java.security.auth.debug"} // by the library
-	for _, property := range properties {
-		begins := func(prefix string) bool { return strings.HasPrefix(property, prefix) }
-		assert.True(t, slices.ContainsFunc(slices.Concat(readOnce, withoutEffect, readEarlier), begins), property)
-	}
+	missing := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return strings.Contains(compiled, " "+name) })
+	assert.Less(t, len(missing), len(names)/4, "each version of Java lacks only a few: %v", missing)
+	assert.Equal(t, []string{"end.of.rehearsal"}, properties)
 }

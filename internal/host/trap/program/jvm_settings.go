@@ -17,8 +17,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap/program/classlist"
 )
 
-// The JDK reads some system properties once, when a program first uses the network. A rehearsal is such a use, and comes before
-// the test could set them. So there is none if anything on the class path may do that.
+// The JDK reads some system properties once, when a program first uses the network. The rehearsal of engine 12 is such a use, and
+// comes before the test could set them. So its plans have none if anything on the class path may do that. Later engines need no search.
 
 // readOnce has those that the rehearsal makes Java 11, 17, 21 or 25 read, and that have an effect on Linux.
 var readOnce = []string{

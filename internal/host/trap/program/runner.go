@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/histories/wordline"
 )
 
 var (
@@ -31,6 +33,15 @@ var (
 func (p *Program) IsTestRunner() bool {
 	const maxScripts = 3 // that run each other
 	return p.runsTests(append([]string{p.Path}, p.Args[1:]...), maxScripts)
+}
+
+// TestClass returns the class whose test zoobreak's library runs in the program, or "".
+func (p *Program) TestClass() string {
+	words, err := wordline.Split(after(p.Args, libraryMain))
+	if err != nil || len(words) != 1 {
+		return ""
+	}
+	return words[0]
 }
 
 func (p *Program) runsTests(words []string, depth int) bool {

@@ -19,8 +19,11 @@ final class Rehearses {
         };
         recording.putAll(System.getProperties());
         Rehearsal.class.getMethod("hashCode").invoke(recording); // the library has used reflection by then
+        Concatenations.prepare(); // as it does just before
+        new ThreadLocal<String>().set(""); // and as the JDK has, to load classes from jars
         System.setProperties(recording);
-        Rehearsal.run();
+        Rehearsal.runIfAsked();
+        System.getProperty("end.of.rehearsal");
         System.err.print(String.join("\n", read));
     }
 }

@@ -32,11 +32,13 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
  * Calls the JDK as a network client does, so that the JVM compiles those methods once, before the snapshot. zoobreak lowers the
- * thresholds of their classes, and then sets {@link #PROPERTY}. It uses no class of the program, no socket and no random number.
- * It formats nothing either, because a test may still choose its providers of locales.
+ * thresholds of their classes, and then sets {@link #IN_MEMORY}. A test must not be able to tell, and may still set any property or
+ * provider that the JDK reads once. So it uses no class of the program, no channel, no random number and no locale.
  */
 final class Rehearsal {
-    private static final String PROPERTY = "zoobreak.internal.rehearse";
+    private static final String IN_MEMORY = "zoobreak.internal.rehearseInMemory";
+    /** Plans of engine 12 also rehearse a selector, and their digests depend on that. */
+    private static final String WITH_SELECTOR = "zoobreak.internal.rehearse";
     /** Both are just above those thresholds. Each restored run replays the system calls of the selections, so there are few. */
     private static final int SELECTIONS = 40;
     private static final int REQUESTS = 520;
@@ -49,15 +51,19 @@ final class Rehearsal {
     private Rehearsal() {}
 
     static void runIfAsked() throws IOException, InterruptedException {
-        if (System.clearProperty(PROPERTY) != null) {
-            run();
+        if (System.clearProperty(WITH_SELECTOR) != null) {
+            run(true);
+        } else if (System.clearProperty(IN_MEMORY) != null) {
+            run(false);
         }
     }
 
     /** Returns the last path, as it has come through all steps. */
-    static String run() throws IOException, InterruptedException {
+    static String run(boolean withSelector) throws IOException, InterruptedException {
         loadSubclasses();
-        select();
+        if (withSelector) {
+            select();
+        }
         Rehearsal rehearsal = new Rehearsal();
         String path = "";
         for (int i = 0; i < REQUESTS; i++) {

@@ -28,6 +28,7 @@ class SharedStartTest {
 
     @Test
     void theRehearsalTakesAPathThroughAllItsSteps() throws Exception {
-        assertEquals("/rehearsal/207-519", Rehearsal.run());
+        assertEquals("/rehearsal/207-519", Rehearsal.run(false));
+        assertEquals("/rehearsal/207-519", Rehearsal.run(true));
     }
 }
