@@ -180,7 +180,7 @@ func (h apacheHooks) prepare(s *Scenario, p *Plan, w runner.Access, about *World
 	if h.sweep {
 		settings.Purge, settings.ObserverMasters, settings.Reconfig, settings.FirstRelease = true, true, p.Modes.Reconfig, string(p.Modes.ZooKeeper)
 	}
-	return apacheRun{Run: onapache.NewRun(settings, onapache.World{Sim: w.World, Settle: s.Settle, Pass: w.Pass, Report: w.Report})}
+	return apacheRun{Run: onapache.NewRun(settings, onapache.World{Sim: w.World, Settle: s.Settle, Pass: w.Pass, Report: w.Report, Warn: w.Warn})}
 }
 
 // apacheSettings returns what the knobs and modes of a plan say to Apache's servers.
@@ -214,6 +214,7 @@ func (apacheHooks) adapt(set *CheckerSet) {
 // conclude tells the judge what is known of Apache's servers. The checkers were written for the built-in ones.
 func (apacheHooks) conclude(set *CheckerSet, log *history.Log, out *outcome.Outcome, run *judge.Run) {
 	out.Unchecked = slices.Clone(onapache.Unchecked)
+	onapache.SetAsideEmptyLogs(out)
 	onapache.NameSkippedReplies(log, out)
 	run.UnseenExpiry = func(f outcome.Finding) bool { return onapache.NeedsUnseenExpiry(log, f) }
 	broken := slices.ContainsFunc(out.Checks, func(c outcome.Check) bool {

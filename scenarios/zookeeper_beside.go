@@ -41,7 +41,7 @@ func (s *Scenario) withEnsemble(p *Plan, a runner.Access, about *World) (*Servic
 	}
 	settings := apache.Settings{Release: apachezk.Release(), Hosts: hosts, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, Rules: p.rules()}
 	settings.LocalSessions = p.Modes.LocalSessions && s.hasGuestModes(p)
-	world := onapache.World{Sim: a.World, Settle: s.Settle, Pass: a.Pass, Report: a.Report}
+	world := onapache.World{Sim: a.World, Settle: s.Settle, Pass: a.Pass, Report: a.Report, Warn: a.Warn}
 	return &service, besideApache{Beside: onapache.NewBeside(settings, world)}
 }
 

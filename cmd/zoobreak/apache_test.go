@@ -86,6 +86,23 @@ func TestEachPlanOfTodaysApacheShowsItsBug(t *testing.T) {
 	}
 }
 
+func TestApacheWithoutALoggerGetsAWarning(t *testing.T) {
+	if !withApache(t) {
+		return
+	}
+	home := t.TempDir() // the jar's manifest names all its dependencies but a logger
+	require.NoError(t, os.Symlink("/usr/share/java/zookeeper.jar", filepath.Join(home, "zookeeper.jar")))
+	args := []string{"run", "apache", "--seed", "1", "--no-faults", "--zookeeper", home}
+	r := run(t, exec.Command(binary, append(args, "--strict")...))
+	require.Equal(t, 0, r.code, r.out+r.err)
+	assert.Contains(t, r.out+r.err, "server-log cannot work on Apache ZooKeeper 3.8.0 without a logger")
+	assert.Contains(t, r.out, "not checked: server-log")
+	assert.NotRegexp(t, `check +server-log`, r.out)
+
+	r = run(t, exec.Command(binary, append(args, "--strict=2")...))
+	assert.Equal(t, 1, r.code, r.out+r.err)
+}
+
 func TestAMissingInstallationOfApacheIsOneSentence(t *testing.T) {
 	realproc.Need(t)
 	r := run(t, exec.Command(binary, "hunt", "apache", "--zookeeper", t.TempDir()))

@@ -38,6 +38,7 @@ var checkingArrows = []Arrow{
 	{"scenarios/internal/simserver", to("sim workloads/wire"), "takes part in the phases of a run, and knows the superuser of raw clients"},
 	{"scenarios/internal/frames", to("client/native clock history history/tap net wire"), "records the packets of a built-in client"},
 	{"scenarios/internal/onapache", to("checkers checkers/witness clock history history/outcome net sim wire"), "runs and audits servers in a world"},
+	{"scenarios/internal/onapache", to("internal/warnings"), "warns of servers without a logger"},
 	{"scenarios/internal/onapache", to("internal/zookeeper/apache internal/zookeeper/apachezk internal/host/trap internal/host/machine/socket"), "attaches the observer to real processes"},
 	{"scenarios/internal/simserver", to("server/gate server/status"), "answers the four-letter words as the real server does"},
 	{"scenarios/internal/simserver", to("node/acl"), "says which imported nodes anybody may read"},

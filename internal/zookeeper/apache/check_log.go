@@ -34,7 +34,9 @@ func logRules() []checkers.Rule {
 
 func checkLogs(e *checkers.Evidence, r *checkers.Result) {
 	for _, server := range serversOf(e) {
-		r.Examined(1) // the absence of a failure is the evidence
+		if hasLog(e.Ops, server) {
+			r.Examined(1) // a log without a failure is evidence, and an empty one is not
+		}
 		logged := problems(e.Ops, server)
 		for i, x := range logged {
 			if slices.Contains(programmingErrors, x.exception) || x.uncaught() && !x.lostLeader() && !diskFailed(e, server, x.Call) {
@@ -69,6 +71,9 @@ func checkExits(e *checkers.Evidence, r *checkers.Result, server int, logged []e
 			continue
 		}
 		shape, why, evidence := f.Guest.Failure.Exit, f.Guest.Failure.Message, []uint64{f.Seq}
+		if strings.HasPrefix(why, "SLF4J") { // its notices about loggers end no program
+			why = "its output does not say why"
+		}
 		for _, x := range logged {
 			if x.level != "ERROR" || x.Call < started || x.Call > f.Seq || strings.HasPrefix(x.text, "Exiting JVM") {
 				continue

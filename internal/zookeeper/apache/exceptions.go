@@ -25,12 +25,21 @@ var (
 	forwarder     = regexp.MustCompile(`from thread : (Follower|Observer)RequestProcessor`)
 )
 
+func isOutputOf(op *history.Op, server int) bool {
+	return op.Kind == history.Note && op.Client == history.ServerAsClient(server) && op.Source != history.FromSimulator
+}
+
+// hasLog reports whether the history has a record of a server's log. A server with a logger writes some at each start.
+func hasLog(ops []history.Op, server int) bool {
+	return slices.ContainsFunc(ops, func(op history.Op) bool { return isOutputOf(&op, server) && entryLine.MatchString(op.Name) })
+}
+
 // problems returns the warnings and errors in the log of a server.
 func problems(ops []history.Op, server int) (all []entry) {
 	open := false // the last of them may get more lines
 	for i := range ops {
 		op := &ops[i]
-		if op.Kind != history.Note || op.Client != history.ServerAsClient(server) || op.Source == history.FromSimulator {
+		if !isOutputOf(op, server) {
 			continue
 		}
 		if m := entryLine.FindStringSubmatch(op.Name); m != nil {

@@ -28,6 +28,7 @@ type Observer struct {
 	members   *quorum.Config // in force
 	forgotten wire.Zxid      // the version of a later configuration, which a leader has forgotten
 	aged      bool           // the files of the voters' first start have been written back
+	hasLogger bool           // a server of the tested release has logged something
 }
 
 // server is what is known of one.
@@ -89,6 +90,7 @@ func (o *Observer) Tap(server int, port net.Port) socket.Tap {
 // Line takes a line of a server's log.
 func (o *Observer) Line(server int, line string) {
 	s := o.servers[server-1]
+	o.hasLogger = o.hasLogger || !s.old && entryLine.MatchString(line)
 	switch _, message, _ := strings.Cut(line, " - "); {
 	case message == "LOOKING":
 		o.inspectDisk(s)
@@ -117,6 +119,11 @@ func (o *Observer) Line(server int, line string) {
 		o.followFiles(s, line)
 		o.followSync(s, message)
 	}
+}
+
+// LacksLogger reports whether servers of the tested release have run, and none has logged a line in the configured format.
+func (o *Observer) LacksLogger() bool {
+	return !o.hasLogger && slices.ContainsFunc(o.servers, func(s *server) bool { return !s.old })
 }
 
 func (o *Observer) takesRole(s *server, role history.ServerRole) {

@@ -19,5 +19,8 @@ func (b Beside) Attach(server int, c *trap.Config) {
 	}
 }
 
-// Audit does nothing.
-func (Beside) Audit() error { return nil }
+// Audit reads no tree. It only warns if the servers could not be followed.
+func (b Beside) Audit() error {
+	b.run.warnOfLogger()
+	return nil
+}

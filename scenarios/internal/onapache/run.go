@@ -22,6 +22,7 @@ type World struct {
 	Settle time.Duration                    // how long clients get once the servers serve
 	Pass   func(time.Duration) error        // lets virtual time pass
 	Report func(server int, f history.Fact) // records an event of a server, for which faults may wait
+	Warn   func(history.Warning)
 }
 
 // Run connects an apache.Observer to a world. It implements sim.Expirer.
@@ -124,6 +125,7 @@ const (
 // Audit waits until all members serve, and then reads each one's tree.
 func (r *Run) Audit() error {
 	w := r.w
+	r.warnOfLogger()
 	if !r.AllServe() {
 		if err := r.await(electionPatience, r.AllServe); err != nil {
 			return err

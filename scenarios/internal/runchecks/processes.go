@@ -70,7 +70,7 @@ func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, ro
 		shape = strings.TrimSuffix(shape+"; "+x.Test.Cause, "; ")
 	case x.Kind == history.Crashed:
 		shape = roles.crashShape(strings.TrimSuffix(cmp.Or(x.Exception, x.Exit)+" in "+x.Place, " in "), f)
-		text = strings.TrimSuffix(who+" ends with "+x.Exit+": "+cmp.Or(x.Reason, x.Error, x.Message), ": ")
+		text = strings.TrimSuffix(who+" ends with "+x.Exit+": "+explanation(x.Reason, x.Error, x.Message), ": ")
 	case x.Kind == history.Hung:
 		shape, text = strings.TrimSuffix("it does not end after SIGTERM, in "+x.Place, ", in "), who+" is still running: "+x.Message
 	case x.Assertion != "":
@@ -96,11 +96,22 @@ func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, ro
 		r.Headline("Deadlock in " + x.Caller)
 	case x.Test != nil && !x.Unfinished:
 		r.Headline("Test failed")
-	case x.Error != "" && roles[f.Client] != "":
-		r.Headline(fmt.Sprintf("%s crashed: %.120s", roles[f.Client], cmp.Or(x.Reason, x.Error)))
+	case explanation(x.Error) != "" && roles[f.Client] != "":
+		r.Headline(fmt.Sprintf("%s crashed: %.120s", roles[f.Client], explanation(x.Reason, x.Error)))
 	case x.Kind == history.DeclaredFailure && x.Assertion == "":
 		r.Headline(fmt.Sprintf("%.120s", x.Message))
 	}
+}
+
+// explanation returns the first line that may say why a process has ended. SLF4J's notices about loggers never do,
+// but are the last output of a program that has no logger.
+func explanation(lines ...string) string {
+	for _, line := range lines {
+		if line != "" && !strings.HasPrefix(line, "SLF4J") {
+			return line
+		}
+	}
+	return ""
 }
 
 // callerPart names the user's function in the signature of a crash or a hang. That of a test has its name instead.

@@ -118,3 +118,14 @@ func TestALossIsBlamedOnItsCrashAndKeepsItsFormerSignature(t *testing.T) {
 		assert.Equal(t, "SET-lost: x; a server lost power", f.Signature)
 	}
 }
+
+func TestACrashIsNotBlamedOnSLF4J(t *testing.T) {
+	for last, want := range map[string]string{"SLF4J(W): No SLF4J providers were found.": "exit code 1", "no lease": "exit code 1: no lease"} {
+		crash := crashWith(1, "")
+		crash.Guest.Failure.Message = last
+		found := runchecks.Processes(engine.Rules{}, nil, twoRoles).Check(logOf(crash)).Findings
+		if assert.Len(t, found, 1) {
+			assert.True(t, strings.HasSuffix(found[0].Message, want), found[0].Message)
+		}
+	}
+}

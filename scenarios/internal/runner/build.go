@@ -80,7 +80,7 @@ func build(s *resolved.Scenario, p *resolved.Plan, o Options, b *guest.Bubble) *
 	reserveHistory(p, w.log)
 	w.writers = writers{w: w, key: p.Key.Of("writer")}
 	w.service = o.NewService(Access{
-		World: w.sim, Pass: w.pass, Check: func(f func()) error { return w.advance(f, 0) },
+		World: w.sim, Pass: w.pass, Warn: w.warn, Check: func(f func()) error { return w.advance(f, 0) },
 		Report: func(server int, f history.Fact) { w.guestServers[server-1].machine.Report(f) },
 	})
 	w.deploy()

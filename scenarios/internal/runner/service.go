@@ -20,6 +20,8 @@ type Access struct {
 	Check func(f func()) error
 	// Report records an event of a guest server, for which faults may wait.
 	Report func(server int, f history.Fact)
+	// Warn adds a warning to the run.
+	Warn func(history.Warning)
 }
 
 // Service is the part of one run that depends on the system under test.
