@@ -18,6 +18,7 @@ var findingWriters = map[string]string{
 	"scenarios/internal/crosscheck/witness.go":   "counts what ZooKeeper does not promise, which is no violation",
 	"scenarios/internal/runchecks/aborts.go":     "gives a new finding its class",
 	"scenarios/internal/runchecks/known_loss.go": "joins the findings that have one signature in an old plan",
+	"scenarios/internal/onapache/logger.go":      "lists a check without findings as not checked, if it had no log to read",
 	"scenarios/run.go":                           "Recheck begins anew from the history",
 }
 
