@@ -14,6 +14,9 @@ const endsEarlyMarker, warningMarker = "ends within 2 s, before most faults", "t
 // pytestWarningMarker is what the plugin for pytest declares.
 const pytestWarningMarker = "pytest warns: "
 
+// retryMarker precedes the text of a failure that the test's framework has not counted.
+const retryMarker = "the test passes on a retry: "
+
 // readMarkers turns them into warnings, and keeps a pass from listing them as the user's assertions.
 func (t *frameworkTest) readMarkers(s campaign.Summary) {
 	for _, a := range s.Declared.Assertions() {
@@ -21,7 +24,10 @@ func (t *frameworkTest) readMarkers(s campaign.Summary) {
 		if !warns {
 			text, warns = strings.CutPrefix(a.Name, pytestWarningMarker)
 		}
+		failure, isRetried := strings.CutPrefix(a.Name, retryMarker)
 		switch {
+		case isRetried:
+			t.result.warn(warnings.PassesOnRetry, failure, "in %s, %s", count(a.True, "run"), failure)
 		case warns:
 			t.result.warn(warnings.TestDiffers, text, "%s", text)
 		case a.Name != endsEarlyMarker:

@@ -36,6 +36,7 @@ const (
 	NothingDeclared       history.WarningKind = "nothing-declared"
 	OtherSessionTimeout   history.WarningKind = "other-session-timeout"
 	OutdatedCache         history.WarningKind = "outdated-cache"
+	PassesOnRetry         history.WarningKind = "passes-on-retry"
 	PlanUntested          history.WarningKind = "plan-untested"
 	ProgramSkipped        history.WarningKind = "program-skipped"
 	PropertyDropped       history.WarningKind = "property-dropped"

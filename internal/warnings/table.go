@@ -61,6 +61,11 @@ var possibleBugs = []Row{
 		"Fix the program, or accept the rule if the system does not promise it.",
 	},
 	{
+		PassesOnRetry, MayBeBug, Level2, "Test passes only on another attempt",
+		"An existing test failed, and passed when its framework retried it, or when zoobreak ran it without other tests or a listener.",
+		"Remove the retry to get a report of the first failure, or follow the warning. If that failure is harmless, accept the warning.",
+	},
+	{
 		history.PIDFileRemoved, MayBeBug, Level1, "Restart blocked by a PID file",
 		"A server could not start until a PID or lock file that a crash had left was removed.",
 		"Remove that file before each start.",

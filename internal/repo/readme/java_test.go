@@ -36,7 +36,7 @@ func mavenProjectOf(t *testing.T, pom string) *tutorial {
 	x.expect("mkdir -p src/main/java src/test/java .mvn", 0, "")
 	x.write("pom.xml", pom)
 	if os.Getenv("MAVEN_FETCHED") == "" {
-		x.write("src/test/java/FetchTest.java", "class FetchTest { @org.junit.jupiter.api.Test void fetches() {} }")
+		x.write("src/test/java/FetchTest.java", "public class FetchTest { @"+testAnnotationOf(pom)+" public void fetches() {} }")
 		out, err := exec.Command("mvn", "-B", "-q", "-f", x.dir, "test").CombinedOutput()
 		require.NoError(t, err, "%s", out)
 		x.expect("rm -r target src/test/java/FetchTest.java", 0, "")
@@ -47,6 +47,16 @@ func mavenProjectOf(t *testing.T, pom string) *tutorial {
 	}
 	x.write(".mvn/maven.config", "--offline\n--batch-mode\n")
 	return x
+}
+
+func testAnnotationOf(pom string) string {
+	switch {
+	case strings.Contains(pom, "<artifactId>only-junit4<"):
+		return "org.junit.Test"
+	case strings.Contains(pom, "<artifactId>only-testng<"):
+		return "org.testng.annotations.Test"
+	}
+	return "org.junit.jupiter.api.Test"
 }
 
 func TestMavenRunsTheJavaTutorial(t *testing.T) {

@@ -1,6 +1,7 @@
 package zoobreak;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,13 @@ final class Handover {
     static final String COMPANIONS = "companions";
     static final List<String> WHOLE_CLASS = Collections.singletonList("*");
 
+    /** The key of the listeners that the tests of engine 12 lacked. */
+    static final String FURTHER_LISTENERS = "further-listeners";
+    /** The key of the methods of TestNG that the build's groups leave out. */
+    static final String UNSELECTED = "unselected";
+    /** The key of the class that constructs the tests of TestNG. */
+    static final String OBJECT_FACTORY = "object-factory";
+
     /** What runs the test. */
     enum Framework { JUPITER, JUNIT4, TESTNG }
 
@@ -32,6 +40,9 @@ final class Handover {
     private static final String FRAMEWORK = "framework";
     private static final String FROM_VARIABLES = "from-variables";
     private static final String NAME = "name";
+    private static final String DIFFERENCES = "differences";
+    /** A test that has passed without these may fail with them. */
+    private static final List<String> SINCE_ENGINE_13 = Arrays.asList(FURTHER_LISTENERS, UNSELECTED, OBJECT_FACTORY);
 
     private final Map<String, String> entries;
     private final Set<String> warnings = new TreeSet<>();
@@ -56,6 +67,26 @@ final class Handover {
     List<String> list(String key) {
         return Stream.of(entries.getOrDefault(key, "").split(" ")).filter(word -> !word.isEmpty()).map(Words::text).collect(Collectors.toList());
     }
+
+    void addToList(String key, String value) {
+        putList(key, Stream.concat(list(key).stream(), Stream.of(value)).distinct().collect(Collectors.toList()));
+    }
+
+    /** Takes a warning of something that the build does to the test, and the simulator does not. */
+    void addDifference(String warning) { addToList(DIFFERENCES, warning); }
+
+    List<String> differences() { return list(DIFFERENCES); }
+
+    /** Names what the build gives this test, and would not have given it in engine 12. It is empty for most tests. */
+    String sinceEngine13() {
+        Stream<String> classes = Stream.concat(list(FURTHER_LISTENERS).stream(), list(OBJECT_FACTORY).stream());
+        return Stream.concat(classes, list(UNSELECTED).stream().limit(1).map(any -> "groups")).collect(Collectors.joining(", "));
+    }
+
+    void removeSinceEngine13() { SINCE_ENGINE_13.forEach(entries::remove); }
+
+    /** Makes the simulator keep its own arguments. */
+    void removeCopies() { entries.keySet().removeIf(key -> key.startsWith(COPY)); }
 
     /** Says which arguments have come out differently in this JVM. */
     Set<String> warnings() { return warnings; }
@@ -95,6 +126,11 @@ final class Handover {
 
     /** Takes a variable that only the simulator has. An argument with its value is meant to differ there. */
     void putSimulated(String variable, String value) { entries.put(SIMULATED + variable, value); }
+
+    /** Takes the variables of an annotation. */
+    void putSimulated(String[] env) {
+        Stream.of(env).map(variable -> variable.split("=", 2)).filter(parts -> parts.length == 2).forEach(parts -> putSimulated(parts[0], parts[1]));
+    }
 
     private boolean hasSimulatedValue(String text) {
         return entries.keySet().stream().filter(key -> key.startsWith(SIMULATED)).map(entries::get)

@@ -74,6 +74,7 @@ final class HuntedCase extends HuntedTest {
     Handover handover(String[] env) throws IllegalAccessException {
         Handover handover = new Handover("");
         Configuration.handOver(context, handover);
+        Listeners.handOverOfPlatform(Listeners.OF_PLATFORM, handover);
         if (PlainTest.is(testClass, method)) {
             handover.putPlainTest();
         }
@@ -84,8 +85,7 @@ final class HuntedCase extends HuntedTest {
         }
         if (HuntExtension.hasCases(method) || CaseArguments.isInParameterizedClass(context)) {
             handover.putName(CaseArguments.nameOfCase(context));
-            Stream.of(env).map(variable -> variable.split("=", 2)).filter(parts -> parts.length == 2)
-                .forEach(parts -> handover.putSimulated(parts[0], parts[1]));
+            handover.putSimulated(env);
         }
         return handover;
     }

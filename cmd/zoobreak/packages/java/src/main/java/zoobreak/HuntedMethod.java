@@ -30,7 +30,7 @@ final class HuntedMethod extends HuntedTest {
             .filter(each -> each.getName().equals(methodName)).min(Comparator.comparing(each -> !TestName.isTest(each)));
     }
 
-    private static String withoutCase(String title) { return title.replaceFirst("(?s)(?<=.)\\s*[\\[({].*", ""); }
+    static String withoutCase(String title) { return title.replaceFirst("(?s)(?<=.)\\s*[\\[({].*", ""); }
 
     /** Returns the closest annotation. */
     Simulated annotation() {
@@ -57,7 +57,11 @@ final class HuntedMethod extends HuntedTest {
     }
 
     @Override
-    Handover handover(String[] env) { return new Handover(handover.encoded()); }
+    Handover handover(String[] env) {
+        Handover copy = new Handover(handover.encoded());
+        copy.putSimulated(env);
+        return copy;
+    }
 
     @Override
     void addVerdicts(HuntCommand hunt) {

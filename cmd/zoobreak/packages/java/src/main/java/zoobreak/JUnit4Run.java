@@ -5,9 +5,13 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.AssumptionViolatedException;
+import org.junit.Test;
 import org.junit.runner.Description;
 import org.junit.runner.JUnitCore;
 import org.junit.runner.Request;
@@ -21,14 +25,31 @@ import org.junit.runners.model.FrameworkMethod;
 /** Runs a test of JUnit 4 in a simulated JVM. */
 final class JUnit4Run extends RunListener {
     private final SimulatedTest test;
+    /** The test's id in this JVM. */
+    private final String id;
+    /** The tests that the runner lists, by their ids, each with the name of the suite around it. */
+    private final Map<String, String> listed = new HashMap<>();
     private boolean seesBody;
     private boolean skipped;
 
-    private JUnit4Run(SimulatedTest test) { this.test = test; }
+    private JUnit4Run(SimulatedTest test, Runner runner) {
+        this.test = test;
+        id = new JUnit4Cases(runner).correct(test.id, test.handover);
+        list(runner.getDescription());
+    }
+
+    private void list(Description suite) {
+        for (Description child : suite.getChildren()) {
+            if (child.isTest()) {
+                listed.put(idOf(child), suite.getDisplayName());
+            }
+            list(child);
+        }
+    }
 
     static void run(SimulatedTest test) throws ReflectiveOperationException {
-        JUnit4Run run = new JUnit4Run(test);
         Runner runner = Request.aClass(test.testClass).getRunner();
+        JUnit4Run run = new JUnit4Run(test, runner);
         try {
             run.new Selection().apply(runner);
         } catch (NoTestsRemainException e) {
@@ -36,7 +57,7 @@ final class JUnit4Run extends RunListener {
         }
         run.watchBody(runner instanceof SimulatedRunner ? ((SimulatedRunner) runner).delegate : runner);
         JUnitCore core = new JUnitCore();
-        for (String listener : test.handover.list(Listeners.KEY)) {
+        for (String listener : Listeners.received(test.handover)) {
             core.addListener((RunListener) Class.forName(listener).getConstructor().newInstance());
         }
         core.addListener(run);
@@ -70,11 +91,25 @@ final class JUnit4Run extends RunListener {
         }
     }
 
-    private boolean isOwn(Description description) { return idOf(description).equals(test.id); }
+    private boolean isOwn(Description description) { return idOf(description).equals(id); }
 
-    /** Anything else is the test, a class around it, or an error of a runner. */
     private boolean isCompanion(Description description) {
         return description.isTest() && !isOwn(description) && (test.runsWholeClass() || test.companions.contains(idOf(description)));
+    }
+
+    /** A runner may run tests that the filter has refused. Anything else is the test, a class around it, or an error of a runner. */
+    private boolean isOtherTest(Description description) {
+        return isCompanion(description) || !isOwn(description) && listed.containsKey(id) && listed.containsKey(idOf(description));
+    }
+
+    /** A runner may list each case of a method, and yet offer the filter only the method. All of its cases then run. */
+    private boolean isMethodOfWantedCase(Description description) {
+        String method = description.getMethodName();
+        if (method == null || !description.isTest() || listed.containsKey(idOf(description))) {
+            return false;
+        }
+        return Stream.concat(Stream.of(id), test.companions.stream()).filter(listed::containsKey)
+            .anyMatch(wanted -> method.equals(listed.get(wanted)) || method.equals(HuntedMethod.withoutCase(wanted)));
     }
 
     @Override
@@ -89,14 +124,14 @@ final class JUnit4Run extends RunListener {
 
     @Override
     public void testFailure(org.junit.runner.notification.Failure failure) {
-        if (!isCompanion(failure.getDescription())) {
+        if (!isOtherTest(failure.getDescription())) {
             test.fail(failure.getException());
         }
     }
 
     @Override
     public void testAssumptionFailure(org.junit.runner.notification.Failure failure) {
-        if (!isCompanion(failure.getDescription())) {
+        if (!isOtherTest(failure.getDescription())) {
             skipped = true;
             test.skip(failure.getException());
         }
@@ -104,7 +139,7 @@ final class JUnit4Run extends RunListener {
 
     @Override
     public void testIgnored(Description description) {
-        if (!isCompanion(description)) {
+        if (!isOtherTest(description)) {
             test.skip(new AssumptionViolatedException("its runner ignores it"));
         }
     }
@@ -122,24 +157,42 @@ final class JUnit4Run extends RunListener {
     private final class Selection extends Filter {
         @Override
         public boolean shouldRun(Description description) {
-            return isOwn(description) || isCompanion(description) || description.getChildren().stream().anyMatch(this::shouldRun);
+            boolean isWanted = isOwn(description) || isCompanion(description) || isMethodOfWantedCase(description);
+            return isWanted || description.getChildren().stream().anyMatch(this::shouldRun);
         }
 
         @Override
-        public String describe() { return test.id; }
+        public String describe() { return id; }
     }
 
     private final class Body extends FrameworkMethod {
+        /** What the last call has thrown, unless the test expects it. */
+        private Throwable thrown;
+
         Body(Method method) { super(method); }
 
         @Override
         public Object invokeExplosively(Object target, Object... arguments) throws Throwable {
+            if (thrown != null) { // a rule or a runner retries the test
+                test.forgive(thrown);
+            }
             test.enterBody();
             try {
                 return super.invokeExplosively(target, arguments);
+            } catch (Throwable e) {
+                Test annotation = getAnnotation(Test.class);
+                thrown = annotation != null && annotation.expected().isInstance(e) ? null : e;
+                throw e;
             } finally {
                 test.leaveBody();
             }
         }
+
+        /** A runner may look up the method that this one has replaced. */
+        @Override
+        public boolean equals(Object other) { return other instanceof FrameworkMethod && ((FrameworkMethod) other).getMethod().equals(getMethod()); }
+
+        @Override
+        public int hashCode() { return getMethod().hashCode(); }
     }
 }

@@ -41,19 +41,22 @@ final class JupiterRun implements TestExecutionListener {
             request.selectors(selectUniqueId(test.id));
             request.configurationParameter("junit.jupiter.conditions.deactivate", "*"); // the build has decided that these run
         }
-        LauncherFactory.create(onlyJupiter(test.handover.isExistingTest())).execute(request.build(), listener);
+        LauncherFactory.create(onlyJupiter(test.handover)).execute(request.build(), listener);
     }
 
     /** Leaves out what reports, selects or repeats tests, which is the build's business. */
-    private static LauncherConfig onlyJupiter(boolean withListeners) throws ReflectiveOperationException {
+    private static LauncherConfig onlyJupiter(Handover handover) throws ReflectiveOperationException {
         LauncherConfig.Builder config = LauncherConfig.builder()
             .enableTestEngineAutoRegistration(false)
             .enableTestExecutionListenerAutoRegistration(false)
             .enablePostDiscoveryFilterAutoRegistration(false)
             .addTestEngines((TestEngine) Class.forName(HuntExtension.JUPITER).getConstructor().newInstance());
-        if (withListeners) {
+        if (handover.isExistingTest()) {
             StreamSupport.stream(ServiceLoader.load(TestExecutionListener.class).spliterator(), false)
                 .filter(listener -> Listeners.mayBeNeeded(listener.getClass().getName())).forEach(config::addTestExecutionListeners);
+            for (String listener : Listeners.received(handover)) {
+                config.addTestExecutionListeners((TestExecutionListener) Class.forName(listener).getConstructor().newInstance());
+            }
         }
         return config.build();
     }

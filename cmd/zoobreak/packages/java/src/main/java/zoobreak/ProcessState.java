@@ -21,9 +21,18 @@ final class ProcessState {
     private static final String GENERATED = ".*(\\p{XDigit}{8}-\\p{XDigit}{4}|\\d{4}-\\d\\d-\\d\\dT|\\d{9}).*";
 
     private final Supplier<Optional<String>> allCases;
+    private final boolean keepsResources;
 
-    /** Takes the text of all cases that the provider gives in this JVM, if that is known. */
-    ProcessState(Supplier<Optional<String>> allCases) { this.allCases = allCases; }
+    /** Takes the text of all cases that the provider gives in this JVM when it is called again, if that is known. */
+    ProcessState(Supplier<Optional<String>> allCases) { this(allCases, false); }
+
+    private ProcessState(Supplier<Optional<String>> allCases, boolean keepsResources) {
+        this.allCases = allCases;
+        this.keepsResources = keepsResources;
+    }
+
+    /** Is for a provider that is not called again. Any number or path of its cases may then be of a server or a file that it has made. */
+    static ProcessState ofOneCall(String allCases) { return new ProcessState(() -> Optional.of(allCases), true); }
 
     /** Returns the words of a text that seem to come from the variables of this process. */
     static List<String> fromVariables(String text) {
@@ -39,14 +48,16 @@ final class ProcessState {
     boolean explains(String given, String own, List<String> fromVariables) {
         List<String> lacking = without(given, own);
         List<String> gained = without(own, given);
-        if (gained.isEmpty()) {
+        boolean hasNumberOrPath = own.contains("/") || gained.stream().anyMatch(word -> word.matches(".*\\d.*"));
+        boolean mayBeResource = keepsResources && hasNumberOrPath && !given.equals(own);
+        if (gained.isEmpty() && !mayBeResource) {
             return false;
         }
         Optional<List<String>> ofCases = allCases.get().map(Values::words);
         if (lacking.stream().anyMatch(word -> fromVariables.contains(word) || ofCases.isPresent() && isOfAnotherCase(word, ofCases.get()))) {
             return false;
         }
-        if (gained.stream().anyMatch(word -> hasHostName(word) || word.matches(GENERATED))) {
+        if (mayBeResource || gained.stream().anyMatch(word -> hasHostName(word) || word.matches(GENERATED))) {
             return true;
         }
         String instance = "(.*\\D)?" + System.getenv("ZOOBREAK_INSTANCE") + "(\\D.*)?";

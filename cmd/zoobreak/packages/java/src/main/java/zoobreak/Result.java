@@ -21,6 +21,12 @@ final class Result {
 
     boolean failsInTeardown() { return json.text("without_faults").equals("teardown"); }
 
+    /** Reports whether the test fails without faults, or cannot be set up. */
+    boolean cannotPass() { return failsWithoutFaults() || !json.text("verdict").matches("pass|skipped|fail|undecided"); }
+
+    /** The signature of a failed assertion ends with its file and line, and that of another exception with its type. */
+    boolean isOfAssertion() { return json.text("signature").matches(".*\\.\\w+:\\d+"); }
+
     synchronized Result silent() {
         printed = true;
         return this;

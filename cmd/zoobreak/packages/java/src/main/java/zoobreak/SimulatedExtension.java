@@ -4,6 +4,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
+import zoobreak.ExistingHunt.DeclaredOrder;
 
 /** In the build's JVM, it skips all methods of a {@link Simulated} class, and hunts each test. In a simulated JVM, it lets them run. */
 final class SimulatedExtension
@@ -153,14 +155,20 @@ final class SimulatedExtension
             outermost = outermost.getParent().get();
         }
         ExistingHunt ofClass = outermost.getStore(STORE).getOrComputeIfAbsent(ExistingHunt.class, key -> new ExistingHunt(), ExistingHunt.class);
-        Result result = ofClass.run(test, optionsOf(context).get(), test.nesting.stream().anyMatch(SimulatedExtension::declaresOrder));
+        Result result = ofClass.run(test, optionsOf(context).get(),
+            test.nesting.stream().map(SimulatedExtension::orderOf).max(Comparator.naturalOrder()).get());
         if (result.isSkipped()) {
             throw new TestAbortedException(result.headline());
         }
     }
 
-    private static boolean declaresOrder(Class<?> type) {
-        return AnnotationSupport.findAnnotation(type, TestMethodOrder.class).filter(order -> order.value() != MethodOrderer.Random.class).isPresent();
+    private static DeclaredOrder orderOf(Class<?> type) {
+        Class<?> orderer = AnnotationSupport.findAnnotation(type, TestMethodOrder.class).map(TestMethodOrder::value).orElse(null);
+        if (orderer == null || orderer == MethodOrderer.Random.class) {
+            return DeclaredOrder.NONE;
+        }
+        boolean byName = MethodOrderer.MethodName.class.isAssignableFrom(orderer) || orderer == MethodOrderer.DisplayName.class;
+        return byName ? DeclaredOrder.ALPHABETICAL : DeclaredOrder.EXPLICIT;
     }
 
     /** Returns the closest annotation. */
@@ -190,6 +198,9 @@ final class SimulatedExtension
         running.enterBody();
         try {
             return simulated.call(invocation, call, context);
+        } catch (AssertionError e) { // an extension may catch it, and call the method again
+            running.forgive(e);
+            throw e;
         } finally {
             if (!AnnotationSupport.isAnnotated(call.getExecutable(), TestFactory.class)) { // its tests are still to run
                 running.leaveBody();

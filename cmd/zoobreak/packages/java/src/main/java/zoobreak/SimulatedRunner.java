@@ -28,6 +28,7 @@ import org.junit.runner.manipulation.Sorter;
 import org.junit.runner.notification.RunNotifier;
 import org.junit.runners.JUnit4;
 import org.junit.runners.model.RunnerBuilder;
+import zoobreak.ExistingHunt.DeclaredOrder;
 
 /**
  * Hunts each test of a JUnit 4 class: {@code @RunWith(SimulatedRunner.class)}. {@link Simulated} gives the options.
@@ -39,6 +40,8 @@ public final class SimulatedRunner extends Runner implements Filterable, Sortabl
     final Runner delegate;
 
     private final Class<?> testClass;
+    /** It is null in a simulated JVM. */
+    private final JUnit4Cases cases;
 
     /** Names the runner that {@code @RunWith} had before, such as {@code Parameterized}. */
     @Documented
@@ -57,6 +60,7 @@ public final class SimulatedRunner extends Runner implements Filterable, Sortabl
             Jvm.hasOwnProperties(); // records the system properties, before the class can change them
         }
         delegate = new AnnotatedBuilder(builder).buildRunner(ownRunner(testClass), testClass);
+        cases = SimulatedTest.ofThisJvm() == null ? new JUnit4Cases(delegate) : null;
     }
 
     static boolean runs(Class<?> type) {
@@ -100,21 +104,24 @@ public final class SimulatedRunner extends Runner implements Filterable, Sortabl
             } else if (child.getAnnotation(Ignore.class) != null) {
                 notifier.fireTestIgnored(child);
             } else {
-                hunt(child, hunts, new EachTestNotifier(notifier, child), listenersOf(notifier));
+                hunt(child, parent, hunts, notifier);
             }
         }
     }
 
-    private void hunt(Description description, ExistingHunt hunts, EachTestNotifier notifier, List<String> listeners) {
+    private void hunt(Description description, Description parent, ExistingHunt hunts, RunNotifier ofRun) {
+        String id = JUnit4Run.idOf(description);
         Handover handover = new Handover("");
         handover.putFramework(Handover.Framework.JUNIT4);
-        handover.putList(Listeners.KEY, listeners);
+        Listeners.handOver(listenersOf(ofRun).stream().map(Object::getClass), Listeners.KEY, handover);
+        Listeners.handOverOfPlatform(Listeners.OF_JUNIT4, handover);
+        cases.handOver(id, handover);
         Class<?> owner = TestName.load(description.getClassName()).orElse(testClass);
-        String title = Values.withoutIdentities(Objects.toString(description.getMethodName(), description.getDisplayName()));
-        HuntedMethod test = new HuntedMethod(testClass, owner, title, JUnit4Run.idOf(description), handover);
+        HuntedMethod test = new HuntedMethod(testClass, owner, titleOf(description, parent, owner), id, handover);
+        EachTestNotifier notifier = new EachTestNotifier(ofRun, description);
         notifier.fireTestStarted();
         try {
-            Result result = hunts.run(test, test.annotation(), declaresOrder(owner));
+            Result result = hunts.run(test, test.annotation(), declaresOrder(owner) ? DeclaredOrder.EXPLICIT : DeclaredOrder.NONE);
             if (result.isSkipped()) {
                 notifier.addFailedAssumption(new AssumptionViolatedException(result.headline()));
             }
@@ -125,20 +132,28 @@ public final class SimulatedRunner extends Runner implements Filterable, Sortabl
         }
     }
 
+    /** A runner may list the cases of a method below its name, and let the user name them freely. */
+    private static String titleOf(Description test, Description parent, Class<?> owner) {
+        String title = Values.withoutIdentities(Objects.toString(test.getMethodName(), test.getDisplayName()));
+        String above = parent.getDisplayName();
+        boolean isBelowMethod = Stream.of(owner.getMethods()).anyMatch(method -> method.getName().equals(above) && TestName.isTest(method));
+        return isBelowMethod && !HuntedMethod.withoutCase(title).equals(above) ? above + "[" + title + "]" : title;
+    }
+
     /** JUnit has {@code @OrderWith} since 4.13. */
     private static boolean declaresOrder(Class<?> type) {
         return Stream.of(type.getAnnotations()).anyMatch(each -> each.annotationType().getSimpleName().matches("FixMethodOrder|OrderWith"));
     }
 
     /** JUnit does not show its listeners, and wraps those that are not thread-safe. */
-    private static List<String> listenersOf(RunNotifier notifier) {
+    private static List<Object> listenersOf(RunNotifier notifier) {
         try {
             List<Object> listeners = new ArrayList<>();
             for (Object each : (List<?>) Fields.of(RunNotifier.class, "listeners").get(notifier)) {
                 boolean isWrapped = each.getClass().getSimpleName().equals("SynchronizedRunListener");
                 listeners.add(isWrapped ? Fields.read(each, "listener") : each);
             }
-            return Listeners.names(listeners.stream());
+            return listeners;
         } catch (ReflectiveOperationException olderJUnit) {
             return Collections.emptyList();
         }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.opentest4j.TestAbortedException;
 
 /** The main class of a simulated client. It has one test run by its framework, and declares the result. It needs no framework itself. */
@@ -29,6 +30,7 @@ final class SimulatedTest {
     private volatile boolean skipped;
     private volatile boolean failed;
     private volatile boolean ended;
+    private volatile Throwable forgiven;
 
     private SimulatedTest(Class<?> testClass, String method, String id) {
         this.testClass = testClass;
@@ -94,6 +96,24 @@ final class SimulatedTest {
         }
     }
 
+    /** Takes a failure of the test's method that its framework may not count, as when it retries. A pass then gets a warning. */
+    void forgive(Throwable thrown) {
+        if (forgiven == null) {
+            forgiven = thrown;
+        }
+    }
+
+    /** It leaves out the message, which may differ in each run. */
+    private String describeForgiven() {
+        String place = Stream.of(forgiven.getStackTrace()).filter(frame -> isOfTestClass(frame.getClassName())).findFirst()
+            .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber()).orElse("");
+        return name + " failed with " + forgiven.getClass().getSimpleName() + place + ", and its framework retried it or ignored that";
+    }
+
+    private boolean isOfTestClass(String className) {
+        return TestName.hierarchy(testClass).anyMatch(type -> (className + "$").startsWith(type.getName() + "$"));
+    }
+
     void skip(Throwable reason) {
         skipped = true;
         if (!existing) {
@@ -136,6 +156,9 @@ final class SimulatedTest {
         }
         if (!failed) { // a declaration would turn a set-up error into a finding
             handover.warnings().forEach(warning -> Zoobreak.reachable("the library warns: " + warning));
+        }
+        if (!failed && passed && forgiven != null) {
+            Zoobreak.reachable("the test passes on a retry: " + describeForgiven());
         }
     }
 

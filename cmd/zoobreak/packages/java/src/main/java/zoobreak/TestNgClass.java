@@ -12,6 +12,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,12 +21,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.testng.ITestContext;
+import org.testng.ITestNGMethod;
 import org.testng.ITestResult;
 import org.testng.Reporter;
 import org.testng.SkipException;
 import org.testng.annotations.Test;
 import org.testng.xml.XmlClass;
 import org.testng.xml.XmlTest;
+import zoobreak.ExistingHunt.DeclaredOrder;
 
 /** A {@link Simulated} class of TestNG in the build's JVM. It loads the class's stub, whose tests call it with their names. */
 final class TestNgClass extends ClassLoader implements Consumer<String> {
@@ -34,20 +37,22 @@ final class TestNgClass extends ClassLoader implements Consumer<String> {
     private static final Map<Class<?>, Class<?>> STUBS = new ConcurrentHashMap<>();
 
     private final Class<?> type;
-    private final List<String> listeners;
     private final Map<ITestContext, ExistingHunt> hunts = Collections.synchronizedMap(new IdentityHashMap<>());
+    /** Those of the latest run. The engine's first run only lists the tests, and has none. */
+    private volatile TestNgListeners listeners;
 
-    private TestNgClass(Class<?> type, List<String> listeners) {
+    private TestNgClass(Class<?> type) {
         super(type.getClassLoader());
         this.type = type;
-        this.listeners = listeners;
     }
 
-    static Class<?> stubOf(Class<?> type, List<String> listeners) {
-        return STUBS.computeIfAbsent(type, same -> {
-            byte[] stub = TestNgStub.write(type.getName(), testsOf(type));
-            return new TestNgClass(type, listeners).defineClass(type.getName(), stub, 0, stub.length);
+    static Class<?> stubOf(Class<?> type, TestNgListeners listeners) {
+        Class<?> stub = STUBS.computeIfAbsent(type, same -> {
+            byte[] code = TestNgStub.write(type.getName(), testsOf(type));
+            return new TestNgClass(type).defineClass(type.getName(), code, 0, code.length);
         });
+        ((TestNgClass) stub.getClassLoader()).listeners = listeners;
+        return stub;
     }
 
     /** Returns the annotations of each enabled test, by its name: the method's, and then those of its classes. */
@@ -66,10 +71,10 @@ final class TestNgClass extends ClassLoader implements Consumer<String> {
         return tests;
     }
 
-    private static Stream<Method> methodsOf(Class<?> type) { return TestName.hierarchy(type).flatMap(each -> Stream.of(each.getDeclaredMethods())); }
+    static Stream<Method> methodsOf(Class<?> type) { return TestName.hierarchy(type).flatMap(each -> Stream.of(each.getDeclaredMethods())); }
 
     /** The annotation of a class makes tests of its public methods. */
-    private static boolean isTest(Method method) {
+    static boolean isTest(Method method) {
         boolean byClass = Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers())
             && !has(method, "(Before|After).*") && TestName.hierarchy(method.getDeclaringClass()).anyMatch(each -> has(each, "Test"));
         return method.getReturnType() == void.class && !method.isSynthetic() && (byClass || has(method, "Test"));
@@ -83,17 +88,27 @@ final class TestNgClass extends ClassLoader implements Consumer<String> {
     public void accept(String method) {
         ITestResult current = Reporter.getCurrentTestResult();
         ITestContext context = current.getTestContext();
-        Handover handover = handover(context.getCurrentXmlTest());
+        Handover handover = handover(context, current.getMethod());
         current.getMethod().findMethodParameters(context.getCurrentXmlTest()).forEach(handover::putConfiguration);
         HuntedMethod test = new HuntedMethod(type, type, method, method, handover);
+        warnOfProvider(method, test.annotation().env(), handover);
+        DeclaredOrder order = declaresOrder(method) ? DeclaredOrder.EXPLICIT : DeclaredOrder.NONE;
         try {
-            Result result = hunts.computeIfAbsent(context, same -> new ExistingHunt()).run(test, test.annotation(), declaresOrder(method));
+            Result result = hunts.computeIfAbsent(context, same -> new ExistingHunt()).run(test, test.annotation(), order);
             if (result.isSkipped()) {
                 throw new SkipException(result.headline());
             }
         } catch (IOException | InterruptedException | IllegalAccessException e) {
             throw new IllegalStateException("zoobreak: the hunt of " + test.name() + " has no result", e);
         }
+    }
+
+    /** A data provider runs only in the simulator. Without its variables it would give other rows, and nothing would show that. */
+    private void warnOfProvider(String method, String[] env, Handover handover) {
+        testsOf(type).get(method).stream().filter(test -> !test.dataProvider().isEmpty())
+            .flatMap(test -> TestName.hierarchy(test.dataProviderClass() == Object.class ? type : test.dataProviderClass()))
+            .filter(provider -> provider.getClassLoader() != null).flatMap(provider -> VariableReads.of(provider, env))
+            .forEach(name -> handover.addDifference("the data provider may read the variable " + name + "; pass it to the simulator with env"));
     }
 
     private boolean declaresOrder(String method) {
@@ -103,16 +118,25 @@ final class TestNgClass extends ClassLoader implements Consumer<String> {
     }
 
     /** Passes on what the suite gives the class. */
-    private Handover handover(XmlTest test) {
+    private Handover handover(ITestContext context, ITestNGMethod running) {
+        XmlTest test = context.getCurrentXmlTest();
         Handover handover = new Handover("");
         handover.putFramework(Handover.Framework.TESTNG);
-        Stream<String> ofSuite = test.getSuite().getListeners().stream().filter(Listeners::mayBeNeeded);
-        handover.putList(Listeners.KEY, Stream.concat(listeners.stream(), ofSuite).distinct().collect(Collectors.toList()));
+        listeners.handOver(test.getSuite(), handover);
+        Optional.ofNullable(test.getSuite().getParentModule()).filter(name -> !name.isEmpty())
+            .ifPresent(name -> handover.addToList(TestNgRun.PARENT_MODULE, name));
         List<Class<?>> others = new ArrayList<>();
         test.getSuite().getTests().stream().flatMap(TestNgSuites::classesOf).map(XmlClass::getName).distinct()
             .forEach(name -> TestName.load(name).filter(each -> each != type && !Modifier.isAbstract(each.getModifiers())).ifPresent(others::add));
-        Stream<Class<?>> needed = Stream.concat(others.stream().filter(TestNgClass::onlySetsUp), prerequisites(others));
-        handover.putList(TestNgRun.OTHER_CLASSES, needed.map(Class::getName).collect(Collectors.toList()));
+        List<Class<?>> needed = Stream.concat(others.stream().filter(TestNgClass::onlySetsUp), prerequisites(others)).collect(Collectors.toList());
+        handover.putList(TestNgRun.OTHER_CLASSES, needed.stream().map(Class::getName).collect(Collectors.toList()));
+        TestNgListeners.warnOfOtherClasses(type, others, handover);
+        needed.add(type);
+        TestNgGroups.handOver(context, running, needed, handover);
+        if (Boolean.TRUE.equals(test.getAllowReturnValues())) {
+            methodsOf(type).filter(method -> has(method, "Test") && method.getReturnType() != void.class)
+                .forEach(method -> handover.addDifference("the test " + method.getName() + " does not run, because it returns a value"));
+        }
         return handover;
     }
 

@@ -7,11 +7,14 @@ import java.util.stream.Stream;
 import org.testng.IInvokedMethod;
 import org.testng.IInvokedMethodListener;
 import org.testng.ITestNGListener;
+import org.testng.ITestObjectFactory;
 import org.testng.ITestResult;
+import org.testng.SkipException;
 import org.testng.TestListenerAdapter;
 import org.testng.TestNG;
 import org.testng.xml.XmlClass;
 import org.testng.xml.XmlInclude;
+import org.testng.xml.XmlMethodSelector;
 import org.testng.xml.XmlSuite;
 import org.testng.xml.XmlTest;
 
@@ -19,17 +22,22 @@ import org.testng.xml.XmlTest;
 final class TestNgRun extends TestListenerAdapter implements IInvokedMethodListener {
     /** The key of the classes that set up the suite, or have groups on which the test depends. */
     static final String OTHER_CLASSES = "other-classes";
+    /** The key of the suite's module for Guice. */
+    static final String PARENT_MODULE = "parent-module";
 
     private final SimulatedTest test;
 
     private TestNgRun(SimulatedTest test) { this.test = test; }
 
-    static void run(SimulatedTest test) {
+    static void run(SimulatedTest test) throws ReflectiveOperationException {
         TestNgRun run = new TestNgRun(test);
         TestNG testNg = new TestNG(false);
         testNg.setXmlSuites(new ArrayList<>(Collections.singleton(run.suite())));
         testNg.setVerbose(0);
         testNg.addListener((ITestNGListener) run);
+        for (String factory : test.handover.list(Handover.OBJECT_FACTORY)) {
+            testNg.setObjectFactory((ITestObjectFactory) Class.forName(factory).getConstructor().newInstance());
+        }
         try {
             testNg.run();
         } catch (RuntimeException ofConstructorOrListener) {
@@ -41,7 +49,8 @@ final class TestNgRun extends TestListenerAdapter implements IInvokedMethodListe
     private XmlSuite suite() {
         XmlSuite suite = new XmlSuite();
         suite.setParameters(test.handover.configuration());
-        test.handover.list(Listeners.KEY).forEach(suite::addListener);
+        Listeners.received(test.handover).forEach(suite::addListener);
+        test.handover.list(PARENT_MODULE).forEach(suite::setParentModule);
         XmlClass own = new XmlClass(test.testClass);
         if (!test.runsWholeClass()) {
             test.companions.forEach(name -> own.getIncludedMethods().add(new XmlInclude(name, own.getIncludedMethods().size())));
@@ -51,6 +60,11 @@ final class TestNgRun extends TestListenerAdapter implements IInvokedMethodListe
         xml.setName("zoobreak");
         test.handover.list(OTHER_CLASSES).forEach(name -> xml.getXmlClasses().add(new XmlClass(name)));
         xml.getXmlClasses().add(own);
+        if (!test.handover.list(Handover.UNSELECTED).isEmpty()) {
+            XmlMethodSelector selector = new XmlMethodSelector(); // with its priority of 0, it comes before TestNG's own
+            selector.setName(TestNgGroups.Selector.class.getName());
+            xml.getMethodSelectors().add(selector);
+        }
         return suite;
     }
 
@@ -100,6 +114,8 @@ final class TestNgRun extends TestListenerAdapter implements IInvokedMethodListe
     /** An attempt that is retried counts as skipped, so a skip matters only if nothing has passed. */
     private void conclude() {
         if (hasPassed()) {
+            Stream.concat(getSkippedTests().stream(), getFailedButWithinSuccessPercentageTests().stream()).filter(this::isOwn)
+                .map(ITestResult::getThrowable).filter(thrown -> thrown != null && !(thrown instanceof SkipException)).forEach(test::forgive);
             test.pass();
         } else {
             getSkippedTests().stream().filter(this::isOwn).findFirst().ifPresent(result -> test.skip(result.getThrowable()));

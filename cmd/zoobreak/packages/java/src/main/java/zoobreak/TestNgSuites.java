@@ -51,8 +51,7 @@ final class TestNgSuites implements IAlterSuiteListener {
         if (type == null || Modifier.isAbstract(type.getModifiers()) || TestNgClass.testsOf(type).isEmpty()) {
             return;
         }
-        Stream<Object> listeners = Stream.concat(testNg.getSuiteListeners().stream(), testNg.getTestListeners().stream());
-        Class<?> stub = TestNgClass.stubOf(type, Listeners.names(listeners));
+        Class<?> stub = TestNgClass.stubOf(type, new TestNgListeners(testNg));
         try {
             introduceToEngine(type, stub);
         } catch (ReflectiveOperationException | RuntimeException e) {

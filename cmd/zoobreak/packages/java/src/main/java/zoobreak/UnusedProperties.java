@@ -122,6 +122,8 @@ final class UnusedProperties {
         @Override
         public TestDescriptor discover(EngineDiscoveryRequest request, UniqueId id) {
             Configuration.remember(request.getConfigurationParameters());
+            // Surefire publishes the listeners of every framework under this key.
+            Listeners.rememberOfPlatform(request.getConfigurationParameters().get("testng.listeners").orElse(""));
             TestDescriptor engine = new EngineDescriptor(id, "zoobreak");
             selected.clear();
             selected.addAll(selectedClasses(request));

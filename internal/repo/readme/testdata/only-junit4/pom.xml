@@ -1,0 +1,25 @@
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>org.example</groupId><artifactId>only-junit4</artifactId><version>1</version>
+  <properties>
+    <maven.compiler.source>11</maven.compiler.source><maven.compiler.target>11</maven.compiler.target>
+    <!-- The first that runs every framework on JUnit's platform. Later ones need Maven 3.9. -->
+    <surefire>3.6.0</surefire>
+    <listener></listener>
+  </properties>
+  <dependencies>
+    <dependency><groupId>com.github.zoobreak</groupId><artifactId>zoobreak</artifactId><version>0.1.0-SNAPSHOT</version></dependency>
+    <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version></dependency>
+    <dependency><groupId>pl.pragmatists</groupId><artifactId>JUnitParams</artifactId><version>1.1.1</version></dependency>
+  </dependencies>
+  <build><plugins>
+    <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.14.0</version>
+      <configuration><compilerArgs><arg>-Xlint:classfile,-options</arg><arg>-Werror</arg></compilerArgs></configuration>
+    </plugin>
+    <plugin><artifactId>maven-surefire-plugin</artifactId><version>${surefire}</version>
+      <configuration>
+        <properties><property><name>listener</name><value>${listener}</value></property></properties>
+      </configuration>
+    </plugin>
+  </plugins></build>
+</project>
