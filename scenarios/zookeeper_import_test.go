@@ -10,6 +10,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/wire"
@@ -57,6 +59,15 @@ func TestZooKeeper310RaisesNoFalsePositive(t *testing.T) {
 			p := drawFor39(s, seed)
 			require.Empty(t, signatures(s, p, mustRun(t, s, p, scenarios.Options{History: true}).History), "%s, seed %d", s.Name, seed)
 		}
+	}
+}
+
+func TestTheSettingChoosesTheVersionOfBuiltInServersOnly(t *testing.T) {
+	for onApache, want := range map[bool]wire.Version{false: wire.Version310, true: ""} {
+		s := scenarios.Calls()
+		asked := settings.Settings{ZooKeeperVersion: wire.Version310, Apache: onApache}
+		require.NoError(t, private.Of(s).Apply(s, settings.Resolved{Settings: asked}))
+		require.Equal(t, want, s.Draw(1).Modes.ZooKeeper)
 	}
 }
 

@@ -2,11 +2,15 @@ package server_test
 
 import (
 	"crypto/tls"
+	"fmt"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/testkit/testcert"
+	"github.com/zoobreak/zoobreak/internal/testkit/testport"
+	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -48,4 +52,30 @@ func TestWhoShowsACertificate(t *testing.T) {
 	require.Equal(t, wire.NoAuth, as(nil).ask(read).Err)
 	require.Equal(t, wire.NoAuth, plain.ask(read).Err)
 	require.Equal(t, wire.AuthFailed, plain.ask(wire.Request{Xid: wire.XidAuth, Op: wire.OpAuth, Scheme: "x509", Data: []byte("CN=alice")}).Err)
+}
+
+func TestAReconfigMovesTheSecurePort(t *testing.T) {
+	a, err := testcert.New()
+	require.NoError(t, err)
+	certificate, err := a.Issue("server")
+	require.NoError(t, err)
+	_, addrs := ensemble(t, server.Config{
+		Version: wire.Version310, ReconfigEnabled: true, SkipACL: true,
+		Client: "127.0.0.1:0", SecureClient: "127.0.0.1:0", ClientTLS: &tls.Config{Certificates: []tls.Certificate{certificate}},
+	})
+	ports, err := testport.Free(1)
+	require.NoError(t, err)
+	c := connect(t, addrs[0])
+	was, _, err := c.Get("/zookeeper/config")
+	require.NoError(t, err)
+	config, err := quorum.Parse(string(was))
+	require.NoError(t, err)
+	m, _ := config.Member(1)
+	m.Secure = fmt.Sprint("127.0.0.1:", ports[0])
+	_, err = c.IncrementalReconfig([]string{"server.1=" + m.Address()}, nil, -1)
+	require.NoError(t, err)
+	require.Eventually(t, func() bool {
+		conn, err := tls.Dial("tcp", m.Secure, &tls.Config{RootCAs: a.Pool()})
+		return err == nil && conn.Close() == nil
+	}, bound, 10*time.Millisecond)
 }
