@@ -14,6 +14,7 @@ import (
 
 // keepUnaffected reports those findings of a check that are about no process which depends on a deadlocked one.
 func (x *run) keepUnaffected(c outcome.Check, r *checkers.Result) {
+	r.Examined(c.Examined)
 	affected := x.GroupOf(excuses.Deadlocked(x.Index)...)
 	for _, f := range c.Findings {
 		cited := x.clientsAt(f.Evidence)

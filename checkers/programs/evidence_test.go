@@ -181,4 +181,9 @@ func TestADeadlockHidesNoBugOfOtherProcesses(t *testing.T) {
 	}
 	beside("/settings").finds(t, "one-holder: overlap with a live session")
 	beside("/lock").excuses(t, "reauth-deadlock")
+	for _, c := range beside("/lock").checks(t) {
+		if c.Name == "barriers" || c.Name == "items" {
+			require.Zero(t, c.Examined, "the programs have no %s", c.Name)
+		}
+	}
 }

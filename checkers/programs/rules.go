@@ -137,8 +137,8 @@ func checker(name string, parts ...func(*run, *checkers.Result)) checkers.Checke
 			checkAll(e, r)
 			return
 		}
-		r.Examined(1)
 		if name == clientsName {
+			r.Examined(1) // the deadlock
 			show(r, contradiction{rule: Stuck, text: "the rules about programs were not checked for its process, or for those that depend on it"}, excuse)
 		}
 		x.keepUnaffected(checkers.New(name, own, checkAll).Check(x.Log), r)

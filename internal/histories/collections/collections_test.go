@@ -86,3 +86,8 @@ func TestARunWithoutAnAcknowledgedWriteIsUndecided(t *testing.T) {
 	require.Equal(t, "no write of the workload was acknowledged; the last error was: timeout", check.Reason)
 	require.Equal(t, outcome.Pass, collections.Acknowledged().Check(record(`add|"1"; probe`)).Verdict)
 }
+
+func TestAnEmptyReadDoesNotShowThatReadsLast(t *testing.T) {
+	check := collections.SetReadsLast().Check(record(`add|"1"|?; read||[]; probe; final read||[]`))
+	require.Equal(t, outcome.Vacuous, check.Verdict)
+}

@@ -37,8 +37,9 @@ func readsLast(valuesOf func(*checkers.Result, *history.Op) []string) optional.C
 			if read.Return > final.Call {
 				continue
 			}
-			r.Examined(1)
-			for _, v := range valuesOf(r, read) {
+			values := valuesOf(r, read)
+			r.Examined(min(len(values), 1)) // an empty read has seen nothing that could be lost
+			for _, v := range values {
 				if w := all.byValue[v]; !kept[v] && w != nil && w.Status != history.OK {
 					r.Find(readsRule.ID, "missing after the faults", outcome.Bug, []uint64{w.Call, read.Call, final.Call},
 						"%s read %q at %s, and the final read lacks it; its write was never acknowledged", r.HostName(read.Client), v, read.ReturnAt)
