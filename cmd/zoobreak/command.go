@@ -103,6 +103,9 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 		if c.Flags().Changed("finish") {
 			f.finish = finish
 		}
+		if c.Name() == "replay" && len(args) > 0 && c.ArgsLenAtDash() != 0 && !c.Flags().Changed("strict") {
+			given.addStoredLevel(args[0])
+		}
 		if err := f.invoke(c, invocation{given.request(c), *checker}, *alone); err != nil {
 			return err
 		}

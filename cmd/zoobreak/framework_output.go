@@ -55,8 +55,9 @@ type testResult struct {
 	Declared outcome.Declared  `json:"declared,omitempty"`
 	Settings map[string]string `json:"settings,omitempty"`
 
-	report  strings.Builder   // becomes Report
-	pending []reports.Warning // until the test's acceptances have been applied
+	report    strings.Builder   // becomes Report
+	pending   []reports.Warning // until the test's acceptances have been applied
+	whyNoPass string            // about a warning that fails a strict test; it may be shown before there is a verdict
 }
 
 type typedWarning struct {
@@ -84,11 +85,14 @@ func (r *testResult) showWarnings(t *regression.Test) {
 	for _, w := range t.Shown(r.pending...) {
 		r.Warnings = append(r.Warnings, strings.Join(regression.WarningLines(w, t.Verbose), "\n"))
 		r.Typed = append(r.Typed, typedWarning{w, warnings.GroupOf(w.Kind)})
-		if r.Verdict == testPassed && warnings.FailsOutsideRuns(w.Warning, settingsOf(t.Scenario).Strict) {
-			r.conclude(testFailed, "%s: %s", warnings.WhyItFails(w.Kind), w.Message)
+		if r.whyNoPass == "" && warnings.FailsOutsideRuns(w.Warning, settingsOf(t.Scenario).Strict) {
+			r.whyNoPass = warnings.WhyItFails(w.Kind) + ": " + w.Message
 		}
 	}
 	r.pending = nil
+	if r.Verdict == testPassed && r.whyNoPass != "" {
+		r.conclude(testFailed, "%s", r.whyNoPass)
+	}
 }
 
 // printResult prints how a test has ended, which is a *testResult or an error, and returns the exit code.

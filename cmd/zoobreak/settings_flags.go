@@ -14,6 +14,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // settingFlags collects the settings of a command line.
@@ -42,6 +43,17 @@ func (f *settingFlags) add(name, text string) {
 		settings.Flag: "--", settings.Test: "the test's setting ", settings.Configuration: "zoobreak.", settings.Option: "the option ",
 	}[f.source]
 	f.entries = append(f.entries, settings.Entry{Name: name, Value: text, Source: f.source, Spelling: prefix + name})
+}
+
+// addStoredLevel lets a plan that has failed at level 2 of strict replay at that level. Level 1 needs its flag, as released.
+func (f *settingFlags) addStoredLevel(path string) {
+	const name, level = "strict", "2"
+	if info, err := os.Stat(campaign.PlanPath(path)); err == nil && !info.Mode().IsRegular() { // a pipe can be read only once
+		return
+	}
+	if _, record, err := campaign.LoadPlan(path); err == nil && record != nil && record.Settings[name] == level { // replay reports the error
+		f.add(name, level)
+	}
 }
 
 // settingsOfPlans are those of a hunt that other commands take too.
