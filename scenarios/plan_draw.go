@@ -100,7 +100,7 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 	}
 	s.setStartup(p)
 	s.setFaults(p, faults(s, kind, p))
-	if private.Of(s).Thorough {
+	if private.Of(s).isThorough() {
 		s.addThoroughSettings(p)
 	}
 	if s.System != nil && slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return c.Kind == fault.SlowThread }) {

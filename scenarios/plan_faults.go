@@ -46,10 +46,10 @@ func (s *Scenario) forPatterns(kind systemKind, p *Plan, seed uint64) *patterns.
 func (s *Scenario) describe(system *patterns.System, p *Plan) *patterns.System {
 	system.Gate, system.Usual, system.Settle = s.gate(), s.Duration, s.Settle
 	system.UsesZooKeeper, system.Writer = s.aimsAtRequests(p), len(s.GuestChecks.Writes) > 0
-	system.Thorough = private.Of(s).Thorough
-	system.PausesClients = private.Of(s).Settings.Has(settings.Pauses) && !p.GuestServers
+	asked := private.Of(s).Settings
+	system.Thorough, system.Threads = asked.Has(settings.Thorough), asked.Has(settings.Threads)
+	system.PausesClients = asked.Has(settings.Pauses) && !p.GuestServers
 	system.LostReplies = s.losesReplies()
-	system.Threads = private.Of(s).Threads
 	if system.Threads || system.Thorough {
 		system.Threaded = s.threadedHosts(p)
 		system.EndlessStartup = p.hasNoService() && !slices.ContainsFunc(s.Roles, Role.marksItsTest)
@@ -125,7 +125,8 @@ func (s *Scenario) restrict(p *Plan) {
 }
 
 func (s *Scenario) gate() patterns.Gate {
-	g := patterns.Gate{Kinds: s.Faults.Kinds, Excluded: s.excluded, Limits: private.Of(s).Limits}
+	limits := patterns.Limits{Until: private.Of(s).Until, LongestOutage: clock.Span(private.Of(s).Settings.LongestOutage)}
+	g := patterns.Gate{Kinds: s.Faults.Kinds, Excluded: s.excluded, Limits: limits}
 	if s.usualUntil > 0 && s.Faults.Until != s.usualUntil { // the test has changed it
 		g.Until = clock.Span(s.Faults.Until)
 	}

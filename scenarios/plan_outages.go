@@ -42,7 +42,7 @@ func (set *CheckerSet) isHarsh(span history.FaultSpan) (long, late bool) {
 	if i < 0 {
 		return false, false
 	}
-	required := private.Of(set.scenario).Limits.LongestOutage
+	required := clock.Span(private.Of(set.scenario).Settings.LongestOutage)
 	if longest, found := p.longestCut(); found && patterns.OutlastsRetries(p.Faults[i]) {
 		// It keeps its role when shrinking has made it short. Its pattern adds short faults before and after it.
 		harsh := longest.For > required

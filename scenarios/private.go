@@ -1,12 +1,14 @@
 package scenarios
 
 import (
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 )
 
@@ -22,12 +24,8 @@ type moduleMethods struct {
 
 	// Settings are those that Apply was last given.
 	Settings settings.Resolved
-	// Limits are those that the test has stated for its faults.
-	Limits patterns.Limits
-	// Thorough adds the patterns of that switch.
-	Thorough bool
-	// Threads adds slow threads to the first run of each seed.
-	Threads bool
+	// Until is the latest start of a fault, if a scenario file has stated one.
+	Until clock.Span
 	// Expected, if set, selects the findings that the test expects.
 	Expected func(outcome.Finding) bool
 	// FirstPlan, if set, answers for Draw. A hunt gives a strategy the plans that its own seeds begin with.
@@ -40,9 +38,19 @@ type moduleMethods struct {
 // Restrict is Scenario.restrict.
 func (moduleMethods) Restrict(s *Scenario, p *Plan) { s.restrict(p) }
 
+func (m moduleMethods) isThorough() bool { return m.Settings.Has(settings.Thorough) }
+
 // LacksThorough reports whether that switch would add runs to the scenario.
 func (m moduleMethods) LacksThorough(s *Scenario) bool {
-	return !m.Thorough && s.unknownGuests && s.Production && s.Faults.Max > 0
+	return !m.isThorough() && s.unknownGuests && s.Production && s.Faults.Max > 0
+}
+
+// expects reports whether the test expects some violation of a rule. Name is that of a property, or empty.
+func (m moduleMethods) expects(rule, name string) bool {
+	if name == "" && verdict.Pattern(m.Settings.Expect).Rule() == rule { // the rest of its signature is not known yet
+		return true
+	}
+	return m.Expected != nil && m.Expected(outcome.Finding{Rule: rule, Class: outcome.Bug, Signature: rule + ": " + name})
 }
 
 // RemoveFaults makes the scenario draw no faults. Unlike WithoutFaults it keeps the name, so that saved plans still belong to it.

@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
@@ -60,8 +61,9 @@ func (s *Scenario) dumpModule(a *program.Archives, p *Plan, v *view.View) {
 func (s *Scenario) trainingPlan(engine int) *Plan {
 	plain := *s
 	plain.variant, plain.usualUntil = nil, 0 // earlier releases drew this plan without a test's limits
-	private.Of(&plain).Limits, private.Of(&plain).Thorough = patterns.Limits{}, false
-	private.Of(&plain).Threads, private.Of(&plain).moves = false, false
+	own := private.Of(&plain)
+	own.Until, own.Settings.LongestOutage, own.moves = 0, 0, false
+	own.Settings.Remove(settings.Thorough, settings.Threads)
 	p := plain.draw(1, engine, func(system *patterns.System, seed uint64) patterns.Drawn {
 		return system.DrawTraining(seed, s.System != nil)
 	})

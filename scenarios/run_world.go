@@ -42,6 +42,9 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	if !s.HasInProcessGuests() && !p.rules().FixedPropertyTimes {
 		r.GuestChecks.LeastConverge = private.Of(s).Settings.Settle
 	}
+	if r.GuestChecks.LeastConverge > 0 && !p.rules().SettleHidesExpected {
+		r.GuestChecks.Expects = private.Of(s).expects
+	}
 	if !p.GuestServers { // their settle time is mostly for restarts, and the recovery time begins only after those
 		r.GuestChecks.LeastRecovery = r.GuestChecks.LeastConverge
 	}

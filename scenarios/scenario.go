@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -130,7 +131,7 @@ func (s *Scenario) WithoutFaults() *Scenario {
 	calm := *s
 	calm.Name, calm.Summary = s.Name+"-calm", "the scenario "+s.Name+" without faults"
 	calm.Faults.Max, calm.Story, calm.Production, calm.Core = 0, nil, false, false
-	private.Of(&calm).Threads = false
+	private.Of(&calm).Settings.Remove(settings.Threads)
 	return &calm
 }
 

@@ -3,9 +3,7 @@ package scenarios
 import (
 	"fmt"
 	"slices"
-	"time"
 
-	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
@@ -27,7 +25,6 @@ func (m moduleMethods) Apply(s *Scenario, x settings.Resolved) error {
 	for _, kind := range x.Without {
 		s.Without(fault.Kind(kind))
 	}
-	own.Limits.LongestOutage = clock.Span(x.LongestOutage)
 	s.Date, s.AllChecks, s.GuestChecks.Strict = x.Date, x.AllChecks, x.KnownDefects || x.Expect != ""
 	if x.Expect != "" {
 		own.Expected = verdict.Pattern(x.Expect).Selects
@@ -52,10 +49,6 @@ func (m moduleMethods) Apply(s *Scenario, x settings.Resolved) error {
 func (s *Scenario) addMode(mode settings.Mode) {
 	s.Faults.Kinds = append(slices.Clip(s.Faults.Kinds), mode.Kinds...)
 	switch mode.Name {
-	case settings.Thorough:
-		private.Of(s).Thorough = true
-	case settings.Threads:
-		private.Of(s).Threads = true
 	case settings.Pauses:
 		s.AddStory(patterns.Pauses(s.Faults))
 	case settings.Kills:
@@ -85,7 +78,6 @@ func (m moduleMethods) Begin(s *Scenario, built settings.Settings) {
 func (m moduleMethods) Asked(s *Scenario) settings.Settings {
 	asked := m.Settings.Settings
 	asked.Date, asked.AllChecks = s.Date, s.AllChecks
-	asked.LongestOutage = time.Duration(m.Limits.LongestOutage)
 	asked.KnownDefects = asked.KnownDefects || s.GuestChecks.Strict && asked.Expect == ""
 	return asked
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
@@ -102,7 +101,7 @@ func TestAFindingSaysWhichLongOutageItFollows(t *testing.T) {
 	require.Equal(t, []string{"gave-up"}, warningsOf(ends))
 
 	mustSurvive := loadFor(time.Minute, true)
-	private.Of(mustSurvive).Limits.LongestOutage = clock.Span(90 * time.Second)
+	private.Of(mustSurvive).Settings.LongestOutage = 90 * time.Second
 	require.Equal(t, []string{"eventually"}, rulesBroken(underDrawn(t, mustSurvive, scenarios.Engine, "long-cut", outage)))
 
 	patient := underDrawn(t, loadFor(time.Hour, true), scenarios.Engine, "long-cut", outage)

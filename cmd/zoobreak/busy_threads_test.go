@@ -45,6 +45,19 @@ func TestASpinningThreadOfPythonIsNamed(t *testing.T) {
 	assert.NotContains(t, l.poll(engine.Latest, "python3 poller.py burst"), "busy-thread")
 }
 
+func TestAShortComputationIsNoFindingUnderAllChecks(t *testing.T) {
+	l := enterPollers(t, "/usr/bin/python3")
+	if l == nil {
+		return
+	}
+	const finding = "Thread spins, rule busy-thread [bug]"
+	search := l.poll(engine.Latest, "python3 poller.py search", "--checks=all")
+	assert.Contains(t, search, "warning: busy-thread is violated")
+	assert.NotContains(t, search, finding)
+	assert.Contains(t, l.poll(engine.Latest, "python3 poller.py wait", "--checks=all"), finding)
+	assert.Contains(t, l.poll(engine.Latest, "python3 poller.py clock", "--checks=all"), finding)
+}
+
 func TestASpinningThreadIsSlowedExceptInStoredPlans(t *testing.T) {
 	if l := enterPollers(t, "/usr/bin/python3"); l != nil {
 		const many = "80,000 calls"

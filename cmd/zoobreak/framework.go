@@ -25,9 +25,6 @@ import (
 // With --plans, hunt is one test of a framework such as JUnit or pytest. It runs the same regression.Test as
 // go test, and the framework only shows the result. docs/reference/framework-protocol.md specifies the flags and the output.
 
-// testSeeds is the default of --seeds for a test.
-const testSeeds = "1..20"
-
 // testFlags are the flags of hunt that go with --plans.
 type testFlags struct {
 	folders       []string // new plans go into the first
@@ -132,11 +129,17 @@ func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 		return cmp.Or(t.runReal(plans), error(&t.result))
 	}
 	var config func() (campaign.Config, error)
-	if t.set.Seeds != settings.NoSeeds {
+	if t.set.Seeds != settings.NoSeeds || len(plans) == 0 && t.runsAtLeastOnce() {
 		config = func() (campaign.Config, error) { return t.configOfSeeds(args) }
 		private.Of(&t.sequence.Request).BeforeHunt = true
 	}
 	return cmp.Or(t.runSequence(ctx, plans, config), error(&t.result))
+}
+
+// runsAtLeastOnce reports whether the test gets one seed if it has neither plans nor seeds. An existing test was a test before it
+// got its marker, so a variable that a job sets for its Go or Java tests must not turn it off.
+func (t *frameworkTest) runsAtLeastOnce() bool {
+	return t.sequence.Existing && invoked.From == settings.Command && t.set.Origin("seeds").Source == settings.Variable
 }
 
 // configOfSeeds replaces the runner's pool with that of the hunt, which takes over the worker of the saved plans if it can.

@@ -30,9 +30,8 @@ import (
 
 // What hunt does when it is not told otherwise.
 const (
-	defaultSeeds = "1..300"
-	defaultOut   = "zoobreak-out"
-	shrinkRuns   = 400
+	defaultOut = "zoobreak-out"
+	shrinkRuns = 400
 )
 
 // huntFlags are the command's flags as given.

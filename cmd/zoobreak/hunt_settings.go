@@ -63,11 +63,11 @@ func (f *huntFlags) admitStrategy(hunted []*scenarios.Scenario) error {
 
 // seeds returns those of a hunt that is not limited by time.
 func (f *huntFlags) seeds() (scenarios.Seeds, error) {
-	usual := defaultSeeds
-	if len(f.test.folders) > 0 {
-		usual = testSeeds
+	text := cmp.Or(f.set.Seeds, settings.UsualSeeds(len(f.test.folders) > 0))
+	if text == settings.NoSeeds && len(f.test.folders) > 0 { // see runsAtLeastOnce
+		text = "1..1"
 	}
-	seeds, err := scenarios.ParseSeeds(cmp.Or(f.set.Seeds, usual))
+	seeds, err := scenarios.ParseSeeds(text)
 	if err != nil {
 		return seeds, usage("%s %v", f.set.Origin("seeds").Spelling, err)
 	}

@@ -152,3 +152,45 @@ func TestWarningsOfVariablesAndFrameworksHaveKinds(t *testing.T) {
 	assert.NotContains(t, results[1], "a = b")
 	assert.Contains(t, results[2], `"verdict":"error"`)
 }
+
+func TestALostModeFailsATestOnlyAtLevel2(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	_, zoobreak := programsIn(t, map[string]string{"ok.sh": "echo zoobreak: always ok true"})
+	run := func(args ...string) result {
+		return zoobreak(append(args, "--warn=toolchain-limit=no thread is slow", "--seeds=1", "--no-ensemble", "--finish", "--", "sh", "ok.sh")...)
+	}
+	assert.Contains(t, fmt.Sprint(resultOfTest(t, run, 0, "--strict")["warnings"]), "no thread is slow")
+	assert.Contains(t, resultOfTest(t, run, 1, "--strict=2")["headline"], "no thread is slow")
+	resultOfTest(t, run, 0, "--strict=2", "--accept=toolchain-limit")
+}
+
+func TestAFindingOfLevel2ReplaysAtThatLevel(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	const storm = `for i in $(seq 200); do echo "ERROR connection refused" >&2; sleep 0.02; done; echo zoobreak: always ok true`
+	dir, zoobreak := programsIn(t, map[string]string{"storm.sh": storm})
+	run := func(args ...string) result {
+		return zoobreak(append(args, "--clients=1", "--no-faults", "--finish", "--", "sh", "storm.sh")...)
+	}
+	r := run("hunt", "--seeds=1", "--shrink=0", "--strict=2")
+	require.Equal(t, 1, r.code, r.out+r.err)
+	assert.Equal(t, 1, run("replay", onlyFinding(t, dir)).code)
+	assert.Contains(t, run("replay", onlyFinding(t, dir), "--strict=0").out, "strict was 2, and is not set now")
+}
+
+func TestAVariableDoesNotTurnOffAnExistingTest(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	const hunt, program = "ZOOBREAK_SEEDS=0 $BINARY hunt --json --plans=t ", ` --finish -- true | grep '"type":"result"' >>results;`
+	results := resultsOfFrontEnd(t, hunt+"--no-ensemble"+program+hunt+"--no-ensemble --seeds=0"+program+hunt+program)
+	assert.Contains(t, results[0], `"verdict":"pass"`)
+	assert.Contains(t, results[1], `"verdict":"skipped"`)
+	assert.Contains(t, results[2], `"verdict":"skipped"`)
+}

@@ -27,6 +27,7 @@ func TestSettleGivesAConditionOfARealProcessMoreTime(t *testing.T) {
 	expect(0, "120", "run", "--no-faults", "--settle=3m")
 	expect(1, "300", "run", "--no-faults", "--settle=3m")
 	expect(0, "50", "run", "--no-faults", "--settle=15s")
+	expect(0, "120", "hunt", "--no-faults", "--seeds=1", "--settle=3m", "--plans=kept", "--out=expected", "--shrink=0", "--expect=done")
 	expect(1, "120", "hunt", "--no-faults", "--seeds=1", "--shrink=0")
 
 	plans, err := filepath.Glob(filepath.Join(dir, "zoobreak-out/*/plan.json"))

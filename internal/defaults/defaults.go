@@ -25,9 +25,10 @@ var (
 
 // The effort of a hunt.
 const (
-	Confirmations = 2  // replays that must show a finding
-	CanaryRuns    = 5  // in which a planted bug must be noticed; the first is nearly always enough
-	SeedsPerRoot  = 32 // consecutive seeds that share a start-up, from seed 1
+	TestSeeds, HuntSeeds = 20, 300 // of a test in a framework, and of the command
+	Confirmations        = 2       // replays that must show a finding
+	CanaryRuns           = 5       // in which a planted bug must be noticed; the first is nearly always enough
+	SeedsPerRoot         = 32      // consecutive seeds that share a start-up, from seed 1
 )
 
 // FreshSeed turns a random number into a seed that most likely nobody has run. It is the first of its start-up.

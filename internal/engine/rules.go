@@ -158,6 +158,8 @@ type Rules struct {
 	OnlyLongCutsExcuse   bool // a program may give up only in the pattern long-cut, and not at a late fault or in another long outage
 	UnjudgedEndings      bool // a client's exit after SIGTERM, a test's further failures, and the failure of a test that is then killed are no facts
 	FixedPropertyTimes   bool // the setting settle gives the properties of real processes no more time, and an absent minority adds a back-off to each recovery
+	SettleHidesExpected  bool // the setting settle also lengthens the time of a rule whose violation the test expects
+	ComputationsSpin     bool // under "checks: all", a short computation that keeps reading the clock is a finding
 	NoWaitForConsumers   bool // a run does not wait for a consumer that has yet to show itself
 	FewerLogLevels       bool // the line that a signature quotes is chosen without the levels of nginx, pino, .NET and others
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage

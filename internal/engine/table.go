@@ -137,6 +137,8 @@ func For(engine int) Rules {
 		OnlyLongCutsExcuse:   until(10),
 		UnjudgedEndings:      until(11),
 		FixedPropertyTimes:   until(11),
+		SettleHidesExpected:  until(12),
+		ComputationsSpin:     until(12),
 		NoWaitForConsumers:   until(11),
 		FewerLogLevels:       until(7),
 		CoarseSignatures:     until(6),

@@ -89,3 +89,8 @@ func (s *Settings) AddIf(condition bool, mode string) {
 		add(&s.With, mode)
 	}
 }
+
+// Remove turns modes off. It leaves copies of the settings as they are.
+func (s *Settings) Remove(modes ...string) {
+	s.With = slices.DeleteFunc(slices.Clone(s.With), func(mode string) bool { return slices.Contains(modes, mode) })
+}

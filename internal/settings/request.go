@@ -62,6 +62,7 @@ type Request struct {
 	Entries []Entry
 	Has     Needs
 	Lacks   Needs // whatever Has says
+	Expects bool  // a scenario file expects a finding
 
 	warnings []history.Warning
 }
@@ -74,6 +75,7 @@ func (r Request) With(has Needs, entries ...Entry) Request {
 
 // Resolve lays the entries over what a front end's typed fields have set. Its error is an *Error.
 func (r Request) Resolve(base Settings) (Resolved, error) {
+	r = r.sparingExpectation()
 	x := Resolved{Settings: base, Facts: r.Has &^ r.Lacks, Warnings: slices.Clone(r.warnings)}
 	if err := x.checkNames(r.Entries); err != nil {
 		return x, err

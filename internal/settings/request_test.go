@@ -157,3 +157,30 @@ func TestLevelsOfStrict(t *testing.T) {
 	assert.Empty(t, Difference(first, second))
 	assert.Equal(t, "strict was 2, and is true now", Difference(second, first))
 }
+
+func TestNoVariableMakesTheCommandMissAnExpectedFinding(t *testing.T) {
+	variable := func(name, value string) Entry { return Entry{name, value, Variable, VariableOf(name)} }
+	calm, own := variable("no-faults", "1"), Entry{"seeds", "50", Test, "seeds"}
+	for name, c := range map[string]struct {
+		request  Request
+		noFaults bool
+		seeds    string
+		warnings int
+	}{
+		"a file expects": {request: Request{Expects: true, Entries: []Entry{calm, variable("seeds", "5")}}, warnings: 2},
+		"a marker expects": {
+			request: Request{Entries: []Entry{{"expect", "x", Test, "expect"}, own, variable("seeds", "30")}}, seeds: "1..50", warnings: 1,
+		},
+		"more seeds":     {request: Request{Expects: true, Entries: []Entry{own, variable("seeds", "60")}}, seeds: "1..60"},
+		"other seeds":    {request: Request{Expects: true, Entries: []Entry{own, variable("seeds", "7..8")}}, seeds: "7..8"},
+		"a flag":         {request: Request{Expects: true, Entries: []Entry{calm, {"no-faults", "true", Flag, "--no-faults"}}}, noFaults: true},
+		"in Go":          {request: Request{From: GoTest, Expects: true, Entries: []Entry{calm}}, noFaults: true},
+		"no expectation": {request: Request{Entries: []Entry{calm, variable("seeds", "5")}}, noFaults: true, seeds: "1..5"},
+	} {
+		x, err := c.request.With(Everything).Resolve(Settings{})
+		require.NoError(t, err)
+		assert.Equal(t, c.noFaults, x.NoFaults, name)
+		assert.Equal(t, c.seeds, x.Seeds, name)
+		assert.Len(t, x.Warnings, c.warnings, name)
+	}
+}

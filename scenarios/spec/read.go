@@ -130,7 +130,7 @@ func read(text []byte, dir, name string, added additions) (*scenarios.Scenario, 
 	expected := strings.Fields(strings.ReplaceAll(f.Expects, ",", " "))
 	private.Of(s).Expected = func(found outcome.Finding) bool { return slices.Contains(expected, found.Rule) }
 	if len(f.Roles) > 0 { // only a file that states it is limited by it
-		private.Of(s).Limits.Until = only.Faults.Until
+		private.Of(s).Until = only.Faults.Until
 	}
 	if err := drawable(s); err != nil {
 		return nil, nil, jsonplace.At(text, "", err)

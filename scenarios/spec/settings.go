@@ -129,6 +129,7 @@ func (f *File) resolve(text []byte, base *scenarios.Scenario, r settings.Request
 		return x, err
 	}
 	facts := private.Of(base).Facts(base) | settings.OwnTest | settings.Buildable | settings.Programs.If(len(f.Roles) > 0)
+	r.Expects = f.Expects != ""
 	x, err = r.With(facts, entries...).Resolve(f.typedSettings(base))
 	if wrong := new(settings.Error); errors.As(err, &wrong) && wrong.Source == settings.File {
 		return x, &jsonplace.Error{Line: jsonplace.At(text, wrong.Spelling, err).Line, Err: err}

@@ -23,6 +23,8 @@ const (
 	busyCallTime = int64(20 * time.Microsecond)
 	busyPause    = int64(8 * time.Millisecond)
 	busySamples  = 64
+	// maxPolls is how many calls a computation may make that look for a change outside its thread.
+	maxPolls = 100
 	// maxBusyThreads bounds the records of one incarnation.
 	maxBusyThreads = 8
 )
@@ -31,9 +33,11 @@ const (
 type busyState struct {
 	since   int64 // on the monotonic clock
 	calls   int64
+	polls   int64 // of those
 	spent   int64 // the rests that it has caused, and the time for which it has yielded
 	stopped int64 // when its current call began
 	loop    *points.Loop
+	record  *history.Guest // of its fact, while the loop may be a computation
 
 	found   bool
 	pausing bool // its current call has had its pause
@@ -64,6 +68,7 @@ func (t *thread) pausesBusy(r result) bool {
 	t.countYield()
 	b.calls++
 	b.stopped = h.mono
+	t.followComputation()
 	if !b.found && b.load() >= busyLimit/8 && !h.stopping { // a loop after SIGTERM is a hang
 		t.sampleLoop()
 		if b.costly || t.Number == syscall.SYS_SCHED_YIELD {
@@ -80,6 +85,28 @@ func (t *thread) pausesBusy(r result) bool {
 		t.wait = wait{deadline: h.now() + pause, late: r}
 	}
 	return b.pausing
+}
+
+// followComputation keeps history.Guest.Computed up to date, because a thread can end without another call.
+func (t *thread) followComputation() {
+	switch t.Number {
+	case syscall.SYS_CLOCK_GETTIME, syscall.SYS_GETTIMEOFDAY, syscall.SYS_TIME, syscall.SYS_TIMES, syscall.SYS_GETRUSAGE,
+		syscall.SYS_MMAP, syscall.SYS_MUNMAP, syscall.SYS_MREMAP, syscall.SYS_MPROTECT, syscall.SYS_MADVISE, syscall.SYS_BRK,
+		syscall.SYS_FUTEX, syscall.SYS_WRITE, syscall.SYS_WRITEV: // for the interpreter lock, and to print its progress
+	default:
+		t.busy.polls++
+	}
+	t.noteComputation()
+}
+
+func (t *thread) noteComputation() {
+	switch b := &t.busy; {
+	case b.record == nil:
+	case b.polls > maxPolls || t.host.stopping:
+		b.record.Computed, b.record = 0, nil
+	default:
+		b.record.Computed = time.Duration(t.host.mono - b.since)
+	}
 }
 
 func (t *thread) isSlowed() bool { return t.busy.found && !t.host.rules.SpinningUnnoticed }
@@ -156,6 +183,9 @@ func (h *host) findBusyThreads() {
 	var sum, longest int64
 	for _, t := range h.threads {
 		t.countYield()
+		if h.stopping && t.busy.found && !t.hasWaited() {
+			t.noteComputation()
+		}
 		if b := &t.busy; !b.found && b.since != 0 && b.load() >= busyLimit/8 && !t.hasWaited() && t.name != vmThread {
 			busy, sum, longest = append(busy, t), sum+b.load(), max(longest, b.load(), h.mono-b.since)
 		}
@@ -196,7 +226,9 @@ func (t *thread) recordBusy() {
 	g, loop := t.host.guest, t.busy.loop
 	group := &history.Group{Count: 1, Thread: loop.Thread, Stack: loop.Stack}
 	if log := g.config.Machine.Record.Log; log != nil {
-		log.Fact(history.Fact{Kind: history.Spinning, At: g.kernel.Now(), Client: g.Number(), Guest: &history.Guest{Group: group, Since: t.busySince()}})
+		t.busy.record = &history.Guest{Group: group, Since: t.busySince()}
+		log.Fact(history.Fact{Kind: history.Spinning, At: g.kernel.Now(), Client: g.Number(), Guest: t.busy.record})
+		t.noteComputation()
 	}
 	if g.sites != nil {
 		g.sites.Failed(loop.Stack)

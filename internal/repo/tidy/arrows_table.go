@@ -69,6 +69,7 @@ var simulationArrows = []Arrow{
 	{"scenarios/spec", to("internal/settings"), "has a key for each setting"},
 	{"scenarios", to("internal/settings internal/verdict"), "applies the settings"},
 	{"scenarios/campaign", to("internal/settings"), "compares the settings of a replay with those of its finding"},
+	{"internal/regression", to("internal/settings"), "asks which modes a test has"},
 	{"explain", to("internal/settings"), "describes the settings"},
 	{"internal/defaults", to("sim/fault"), "lists the kinds of each opt-in fault"},
 	{"cmd/zoobreak", to("internal/defaults"), "files and Go tests have the same defaults"},

@@ -66,6 +66,7 @@ var table = []row{
 
 	{"unhandled", anyKind, (*judge).unhandled, "in a part of a program that went on"},
 	{"optional-rule", anyKind, (*judge).optionalRule, "of a rule that the test has not asked for"},
+	{"computation", anyKind, (*judge).computation, "by a loop that has ended by itself"},
 	{"logged-only", safetyOrProgress, (*judge).loggedOnly, "by what a process has only logged"},
 	{"gave-up", checkOrProgress, (*judge).gaveUp, "after a program may have given up"},
 	{"failed-before", ownCheck, (*judge).failedBefore, "after the same program had failed already"},

@@ -90,6 +90,8 @@ type GuestChecks struct {
 	Writes             []Write
 	// These two come from the settle time that a test of real processes has set, which can only lengthen the default times.
 	LeastConverge, LeastRecovery time.Duration
+	// Expects, if set, reports whether the test expects a violation of a rule. Name is that of a property, or empty.
+	Expects func(rule, name string) bool
 }
 
 // Plan is what a run needs of a plan. Fields without a comment are those of scenarios.Plan.

@@ -104,7 +104,7 @@ func (w *world) undecided(patience time.Duration) bool {
 // stallTime is how long a lock or an election may rightly be without progress after the faults. Besides the usual time to
 // converge, the lease of a lost holder must run out, and a client that backs off may sleep for as long as the faults lasted.
 func (w *world) stallTime() time.Duration {
-	return w.convergeTime() + cmp.Or(guestchecks.LongestLease(w.log), unknownLease) + w.plan.Duration
+	return w.convergeTime(w.expectsRule(ofStalls)) + cmp.Or(guestchecks.LongestLease(w.log), unknownLease) + w.plan.Duration
 }
 
 // session is the scenario's session timeout, or the longest that a program was granted if that is longer.
@@ -113,9 +113,13 @@ func (w *world) session() time.Duration {
 }
 
 // convergeTime is how long declarations have to come true. The nodes of a killed program stay until its lease runs out.
-func (w *world) convergeTime() time.Duration {
+// The setting settle lengthens it, unless the test expects that it runs out.
+func (w *world) convergeTime(expected bool) time.Duration {
 	checks, usual := w.scenario.GuestChecks, 30*time.Second+max(8*w.scenario.Session, w.session())
-	return cmp.Or(checks.Converge, max(usual, checks.LeastConverge)+2*w.scenario.Backoff)
+	if !expected {
+		usual = max(usual, checks.LeastConverge)
+	}
+	return cmp.Or(checks.Converge, usual+2*w.scenario.Backoff)
 }
 
 // awaitScaledFaults runs past the plan's duration, until faults that were made longer have had their time.

@@ -37,13 +37,17 @@ func (w *world) awaitProperties() error {
 }
 
 func (w *world) newWait() recorded.Wait {
-	wait := properties.NewWait(w.now(), w.session()+w.scenario.Backoff, w.convergeTime(), w.scenario.GuestChecks.Converge)
-	wait.Recovery = max(wait.Recovery, w.scenario.GuestChecks.LeastRecovery)
+	converge, leastRecovery := w.convergeTime(w.expectsProperty(recorded.Eventually)), w.scenario.GuestChecks.LeastRecovery
+	if w.expectsProperty(recorded.Within) || w.expectsProperty(recorded.Attempt) {
+		leastRecovery = 0
+	}
+	wait := properties.NewWait(w.now(), w.session()+w.scenario.Backoff, converge, w.scenario.GuestChecks.Converge)
+	wait.Recovery = max(wait.Recovery, leastRecovery)
 	wait.SparesEndings = !w.plan.Rules.EndingsAreJudged
 	if q := w.scenario.Quorum; q != nil {
 		wait.Quorum = &recorded.Quorum{Servers: q.Servers, Tolerates: q.Tolerates, FailOver: w.session()}
 		if checks, backoff := w.scenario.GuestChecks, w.scenario.Backoff; backoff > 0 && !w.plan.Rules.FixedPropertyTimes {
-			wait.Quorum.Recovery = max(properties.UsualRecovery(w.session()), checks.Converge-2*backoff, checks.LeastRecovery)
+			wait.Quorum.Recovery = max(properties.UsualRecovery(w.session()), checks.Converge-2*backoff, leastRecovery)
 		}
 	}
 	return wait

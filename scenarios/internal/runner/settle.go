@@ -72,7 +72,7 @@ func (w *world) awaitDeclarations() error {
 // converge runs for at least some time, and then until all declarations are true or the time for that is over.
 func (w *world) converge(atLeast time.Duration) (held bool, err error) {
 	c, since := w.scenario.GuestChecks, w.now()
-	end := since.Add(w.convergeTime())
+	end := since.Add(w.convergeTime(w.expectsRule(ofDeclarations)))
 	for step := atLeast; !held && w.now() < end; step = max(time.Second, w.now().Sub(since)/2) {
 		if err := w.pass(min(step, end.Sub(w.now()))); err != nil {
 			return false, err

@@ -16,6 +16,13 @@ def poll(way: str) -> None:
             os.path.exists("/tmp/done")
         elif way == "sleep":
             time.sleep(0.001)
+        elif way in ("search", "wait"):  # each begins after the fault, and ends by itself
+            time.sleep(3)
+            end = time.monotonic() + 6
+            while time.monotonic() < end:
+                if way == "wait":
+                    select.select([], [], [], 0)
+            time.sleep(1000)
         elif way == "burst":  # a computation that ends
             for _ in range(50_000):
                 time.monotonic()
