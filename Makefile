@@ -134,7 +134,7 @@ help:
 	@echo '  make controls            check that correct programs pass in tier B; with LONG_TESTS=1, on 300 new seeds'
 	@echo '  make verdicts            check the verdicts of over 1,000 generated tests; needs kazoo, pytest, junit5 and libzookeeper-java'
 	@echo '  make last-release        compare the verdicts and the CPU time of correct tests with $(LAST_RELEASE); needs kazoo, Curator and Redis'
-	@echo '  make real-builds         test both libraries with Java 8 to 25, JUnit 5 and 6, Maven, Gradle, Kotlin, Spring, and Python 3.9 and 3.14'
+	@echo '  make real-builds         test both libraries with Java 8 to 25, JUnit 5 and 6, Maven, Gradle, Kotlin, Spring, and Python 3.9 and 3.15'
 	@echo '  make race-long           run all tests of the packages that use goroutines with the race detector'
 	@echo '  make fuzz                compare the checkers with a brute-force search; fuzz lost replies and crash recovery'
 	@echo '  make mutants             mutate the checkers and list the mutants that no test kills (MUTANTS=-help)'

@@ -50,7 +50,7 @@ plugins=(pytest-rerunfailures pytest-timeout pytest-xdist)
 environment 3.9 'pytest==7.0.*' "${plugins[@]}"
 "$bin/python" -m pip wheel -q -w "$scratch" ${BINARY:+--config-settings "binary=$BINARY"} "git+file://$PWD#subdirectory=$package"
 check_package
-environment 3.14 pytest "${plugins[@]}"
+environment 3.15 pytest "${plugins[@]}"
 check_package
 zoobreak=$bin/zoobreak
 environment 3.8

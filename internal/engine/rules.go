@@ -60,6 +60,8 @@ type Rules struct {
 	SpinningUnnoticed bool
 	// NarrowDelays finds the user's code by names alone, seldom lets the delays of threads overlap, and gives virtual threads one carrier.
 	NarrowDelays bool
+	// NewPythonsUnread delays the threads of CPython 3.15 and later like those of an unknown runtime.
+	NewPythonsUnread bool
 	// ThreadAssertionsWarn treats an assertion that ends a thread of a client like any other exception there.
 	ThreadAssertionsWarn bool
 	// ThrowingTasksFail takes a task that only throws an AssertionError for a failed assertion of its test.

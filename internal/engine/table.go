@@ -55,6 +55,7 @@ func For(engine int) Rules {
 
 		SpinningUnnoticed:     until(11),
 		NarrowDelays:          until(11),
+		NewPythonsUnread:      until(12),
 		ThreadAssertionsWarn:  until(11),
 		UnrelocatedArchives:   until(11),
 		UnrehearsedJVMs:       until(11),

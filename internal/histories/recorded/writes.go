@@ -18,4 +18,12 @@ type WriteSites struct {
 	Spared bool `json:"spared,omitempty"`
 	// Unplaced says that the caller of some write is not known.
 	Unplaced bool `json:"unplaced,omitempty"`
+	// Unread is set if that is because the stacks of the writing process cannot be read.
+	Unread UnreadRuntime `json:"unread,omitzero"`
+}
+
+// UnreadRuntime is a JVM or a Python whose stacks cannot be read. The zero value is none.
+type UnreadRuntime struct {
+	Name   string `json:"name"` // of its executable
+	Reason string `json:"reason"`
 }

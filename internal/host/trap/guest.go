@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock/simclock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/points"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
@@ -46,6 +47,7 @@ type Guest struct {
 	sites       *processes.Guest // nil unless call sites are collected
 
 	pointsProblem error
+	unreadPythons []*points.Finder // that could not read their processes at first
 
 	// The latest incarnation.
 	machine    *machine.Machine
@@ -74,6 +76,16 @@ func (g *Guest) BuildTool() string { return g.buildTool }
 
 // PointsProblem says why the threads of a JVM could not be delayed at all the points in its code, or is nil.
 func (g *Guest) PointsProblem() error { return g.pointsProblem }
+
+// UnreadPython returns a Python whose threads were delayed although their stacks could never be read.
+func (g *Guest) UnreadPython() (_ recorded.UnreadRuntime, found bool) {
+	for _, f := range g.unreadPythons {
+		if f.UnreadPython.Name != "" {
+			return f.UnreadPython, true
+		}
+	}
+	return recorded.UnreadRuntime{}, false
+}
 
 // Terminated reports whether Stop found it running.
 func (g *Guest) Terminated() bool { return g.sigterm }

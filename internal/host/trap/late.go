@@ -38,12 +38,16 @@ func (t *thread) finder() *points.Finder {
 	isSibling := func(o *thread) bool { return o != t && o.process == p }
 	if p.points == nil && slices.ContainsFunc(h.threads, isSibling) && !h.health.includes(p) {
 		p.points = points.New(p.executable, t.stopped(), p.scope())
+		if p.points.UnreadPython.Name != "" {
+			h.guest.unreadPythons = append(h.guest.unreadPythons, p.points)
+		}
 	}
 	return p.points
 }
 
 func (p *process) scope() points.Scope {
-	s := points.Scope{ByNames: p.host.rules.NarrowDelays, Packages: p.host.guest.config.Delays.Packages}
+	rules := p.host.rules
+	s := points.Scope{ByNames: rules.NarrowDelays, NewPythonsUnread: rules.NewPythonsUnread, Packages: p.host.guest.config.Delays.Packages}
 	if p.jvm != nil && !s.ByNames {
 		s.Directories, s.HasClass = p.jvm.ClassDirectories(), program.HasClass
 	}

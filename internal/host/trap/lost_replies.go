@@ -9,8 +9,8 @@ import (
 func (g *Guest) CallerOf(xid int32, op wire.OpCode) lostreply.Caller {
 	c := lostreply.Caller{OutsideBody: g.tests.OutsideBody}
 	if g.sites != nil {
-		site := g.sites.SiteOf(xid, op)
-		c.Lines, c.Library = site.Lines, site.Library
+		site, unread := g.sites.SiteOf(xid, op)
+		c.Lines, c.Library, c.Unread = site.Lines, site.Library, unread
 		if !g.config.Rules.TestSetsByName {
 			c.TestFile = g.sites.SourceOfClass(g.config.Program.TestClass())
 		}

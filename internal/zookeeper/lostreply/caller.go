@@ -19,6 +19,8 @@ type Caller struct {
 	OutsideBody bool
 	// TestFile is the source file of the running test, if that is of the JVM and has been found.
 	TestFile string
+	// Unread is set if there are no lines because the stacks of the process cannot be read.
+	Unread recorded.UnreadRuntime
 }
 
 var (

@@ -1,6 +1,7 @@
 package lostreply
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -13,7 +14,7 @@ import (
 
 // Sum returns the counts of both. It changes neither.
 func Sum(a, b recorded.WriteSites) recorded.WriteSites {
-	sum := recorded.WriteSites{Sites: a.Sites, Spared: a.Spared || b.Spared, Unplaced: a.Unplaced || b.Unplaced}
+	sum := recorded.WriteSites{Sites: a.Sites, Spared: a.Spared || b.Spared, Unplaced: a.Unplaced || b.Unplaced, Unread: cmp.Or(a.Unread, b.Unread)}
 	if len(b.Sites) > 0 {
 		sum.Sites = maps.Clone(b.Sites)
 		for site, lost := range a.Sites { //tidy:order-free it only adds
@@ -52,6 +53,10 @@ func Lines(seen recorded.WriteSites, verbose bool) []string {
 
 // NoTarget returns the warning for a run that had no reply to lose.
 func NoTarget(seen recorded.WriteSites) history.Warning {
+	if r := seen.Unread; r.Name != "" && len(seen.Sites) == 0 {
+		return warnings.ModeLost("lost-replies", r.Name, "no reply was lost, because "+r.Reason,
+			"run the test on a HotSpot JVM, or on a standard build of CPython that this release of zoobreak can read")
+	}
 	w := history.Warning{Kind: warnings.FaultUntested, Subject: string(fault.LostReply), Message: "no reply was lost, because "}
 	switch {
 	case len(seen.Sites) > 0:

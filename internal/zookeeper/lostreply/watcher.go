@@ -1,6 +1,7 @@
 package lostreply
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -46,6 +47,9 @@ func (w *Watcher) answered(x write, result *recorded.Write, hitsSpared bool) boo
 	if len(x.tested()) == 0 {
 		isUnplaced := len(x.Lines) == 0 && !x.OutsideBody
 		w.seen.Unplaced, w.seen.Spared = w.seen.Unplaced || isUnplaced, w.seen.Spared || !isUnplaced
+		if isUnplaced {
+			w.seen.Unread = cmp.Or(w.seen.Unread, x.Unread)
+		}
 		return false
 	}
 	result.Function = x.function()

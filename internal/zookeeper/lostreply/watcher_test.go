@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -92,6 +93,10 @@ func TestWhatIsSpared(t *testing.T) {
 	require.Contains(t, NoTarget(w.Seen()).Message, "only the test itself")
 	require.True(t, c.gets(c.create(Caller{}, wire.OK)))
 	require.Contains(t, NoTarget(w.Seen()).Message, "could be traced")
+	require.True(t, c.gets(c.create(Caller{Unread: recorded.UnreadRuntime{Name: "pypy3", Reason: "it is new"}}, wire.OK)))
+	unread := NoTarget(Sum(recorded.WriteSites{}, w.Seen()))
+	require.Equal(t, "lost-replies cannot work on pypy3: no reply was lost, because it is new", unread.Message)
+	require.Equal(t, warnings.Level2, warnings.LevelOf(unread))
 	require.True(t, c.gets(slices.Concat(c.create(place(1, 1), wire.OK), c.create(ofTest, wire.OK))), "a reset would hit the test's write")
 	require.Empty(t, w.Targets())
 	require.False(t, c.gets(c.create(place(1, 1), wire.OK)))

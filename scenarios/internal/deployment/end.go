@@ -33,7 +33,18 @@ func (d *Deployment) DescribeEnd(end *history.End) {
 		}
 	}
 	end.NothingReadBack, end.LossConfirmed = d.claims.nothingReadBack, d.claims.lossConfirmed
-	end.Warnings = slices.Concat(end.Warnings, d.claims.run.Warnings(), d.options.Archives.warnings(), d.missingPoints())
+	end.Warnings = slices.Concat(end.Warnings, d.claims.run.Warnings(), d.options.Archives.warnings(), d.missingPoints(), d.unreadPythons())
+}
+
+// unreadPythons warns of the first Python whose threads were delayed without knowledge of its stacks.
+func (d *Deployment) unreadPythons() []history.Warning {
+	for _, g := range d.guests {
+		if r, found := g.UnreadPython(); found {
+			lost := "delays are not aimed at your functions or your log, because " + r.Reason
+			return []history.Warning{warnings.ModeLost("threads", r.Name, lost, "use a standard build of CPython that this release of zoobreak can read")}
+		}
+	}
+	return nil
 }
 
 // missingPoints warns of the first JVM whose threads could not be delayed in all its code.

@@ -1,8 +1,8 @@
-// Package cpython reads the stacks of a stopped CPython on x86-64, from version 3.8 to 3.14. It changes nothing in the process.
+// Package cpython reads the stacks of a stopped CPython on x86-64, from version 3.8 on. It changes nothing in the process.
 //
 // Every method must be called inside a visit of the process's remote.Memory.
 //
-// Owns: the layouts of threads, frames and code objects in each version.
+// Owns: the layouts of threads, frames and code objects in each version, and the table in which newer ones publish them.
 //
 // Does not own: what the calls in a stack mean (internal/host/callsites/processes).
 //

@@ -1,8 +1,8 @@
 package cpython
 
-// layout has offsets in CPython's structures. They are those of offsetof with the headers of each version, which a patch release keeps.
+// layout has offsets in CPython's structures. A patch release keeps them.
 type layout struct {
-	// Where the lists begin. From 3.13 on they move, and the process says where they are.
+	// Where the lists begin.
 	interpreters, threads uint64
 	// In a thread's state. The native id came with 3.11.
 	pthread, nativeID, frame uint64
@@ -16,7 +16,7 @@ type layout struct {
 	ascii, unicode uint64
 }
 
-// layouts is indexed by the minor version.
+// layouts has the versions that do not publish their offsets, by minor version. The values are those of offsetof with their headers.
 var layouts = map[int]layout{
 	8: frameObjects(104, 360), 9: frameObjects(104, 360), 10: frameObjects(96, 352),
 	11: {
@@ -28,16 +28,6 @@ var layouts = map[int]layout{
 		interpreters: 40, threads: 72, pthread: 136, nativeID: 144, frame: 56,
 		code: 0, previous: 8, instruction: 56, variables: 72, owner: 70,
 		file: 112, name: 128, firstLine: 68, lines: 136, bytecode: 192, names: []uint64{96}, ascii: 40, unicode: 56,
-	},
-	13: {
-		pthread: 152, nativeID: 160, frame: 72,
-		code: 0, previous: 8, instruction: 56, variables: 72, owner: 70,
-		file: 112, name: 128, firstLine: 68, lines: 136, bytecode: 200, names: []uint64{96}, ascii: 40, unicode: 56,
-	},
-	14: {
-		pthread: 152, nativeID: 160, frame: 72,
-		code: 0, previous: 8, instruction: 56, variables: 80, owner: 74,
-		file: 112, name: 128, firstLine: 68, lines: 136, bytecode: 208, names: []uint64{96}, ascii: 40, unicode: 56,
 	},
 }
 
@@ -56,8 +46,6 @@ const (
 	contentOfCell              = 16
 	contentOfBytes             = 32
 	stateOfString              = 32
-	nextThread                 = 8
 
-	// In the table with which _PyRuntime begins from 3.13 on.
-	freeThreaded, offsetOfInterpreters, offsetOfThreads = 16, 40, 72
+	previousThread, nextThread, interpreterOfThread = 0, 8, 16
 )

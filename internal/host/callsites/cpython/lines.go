@@ -2,8 +2,7 @@ package cpython
 
 // line returns the one that a frame is executing.
 func (p *Interpreter) line(code, frame uint64) int {
-	object, first := p.U64(code+p.lines), int(p.U32(code+p.firstLine))
-	table := p.Bytes(object+contentOfBytes, p.U64(object+sizeOfObject))
+	table, first := p.contentOf(p.U64(code+p.lines)), int(p.U32(code+p.firstLine))
 	switch {
 	case p.minor >= 11:
 		return first + inLocations(table, int(p.U64(frame+p.instruction)-code-p.bytecode)/2)
@@ -11,6 +10,20 @@ func (p *Interpreter) line(code, frame uint64) int {
 		return first + inRanges(table, 2*int(int32(p.U32(frame+p.instruction))))
 	}
 	return first + inIncrements(table, int(int32(p.U32(frame+p.instruction))))
+}
+
+func (p *Interpreter) contentOf(bytes uint64) []byte {
+	return p.Bytes(bytes+contentOfBytes, p.U64(bytes+sizeOfObject))
+}
+
+// countLocated returns how many instructions a table of inLocations describes.
+func countLocated(table []byte) (n uint64) {
+	for _, b := range table {
+		if b&0x80 != 0 {
+			n += uint64(b&7) + 1
+		}
+	}
+	return n
 }
 
 // The functions below return how far an instruction is from the first line of its code.

@@ -18,6 +18,8 @@ import (
 type Finder struct {
 	// Problem is the first reason why a JVM lacks some or all of the points in its code, or nil.
 	Problem error
+	// UnreadPython is set as long as no stack of a Python has been read.
+	UnreadPython recorded.UnreadRuntime
 
 	memory remote.Memory
 	vm     *hotspot.VM          // nil unless it is a JVM that can be read
@@ -66,9 +68,25 @@ func New(executable string, t processes.Thread, scope Scope) *Finder {
 			f.starting = !scope.ByNames && f.vm.IsStarting()
 		})
 	} else if processes.IsReadable(executable) {
-		f.try(t, func() { f.python = cpython.Attach(&f.memory, string(t.Maps())) })
+		f.attachPython(executable, t)
 	}
 	return f
+}
+
+// lastPythonOfOldPlans is the minor version up to which Scope.NewPythonsUnread changes nothing.
+const lastPythonOfOldPlans = 14
+
+func (f *Finder) attachPython(executable string, t processes.Thread) {
+	err := f.memory.Visit(t.Memory, func() {
+		python := cpython.Attach(&f.memory, string(t.Maps()))
+		if !f.scope.NewPythonsUnread || python.Minor() <= lastPythonOfOldPlans {
+			f.python = python
+			python.Check()
+		}
+	})
+	if err != nil {
+		f.UnreadPython = recorded.UnreadRuntime{Name: path.Base(executable), Reason: err.Error()}
+	}
 }
 
 // try reads what only gives better names.
@@ -104,6 +122,9 @@ func (f *Finder) AtWakeUp(t processes.Thread, thread string, action recorded.Act
 			stack = f.python.Functions(t.Thread)
 		}
 	})
+	if len(stack) > 0 {
+		f.UnreadPython = recorded.UnreadRuntime{}
+	}
 	if f.vm != nil && len(stack) == 0 { // one of the JVM's own
 		return Point{}
 	}

@@ -15,6 +15,8 @@ import (
 type Scope struct {
 	// ByNames is engine.Rules.NarrowDelays.
 	ByNames bool
+	// NewPythonsUnread is the rule of that name.
+	NewPythonsUnread bool
 	// Directories are the real ones from which a JVM loads classes. A build keeps its own there, and those of libraries in jars.
 	Directories []string
 	// HasClass reports whether one of those has a class.

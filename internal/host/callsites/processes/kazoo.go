@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/cpython"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -13,6 +14,7 @@ import (
 // kazoo follows the client of that name. It needs no probe, because it wakes its connection with a write for each request.
 type kazoo struct {
 	*Process
+	python   *cpython.Interpreter
 	queued   map[uint64]callsites.Site // by request
 	stopping callsites.Site            // of the latest call that closes a session
 	// closures has the lines from which each nested function of a recipe was called. They are nil if there were several.
@@ -107,6 +109,9 @@ func (k *kazoo) writes(t remote.Thread, r request) callsites.Site {
 		return k.stopping
 	}
 	stack := k.runtime.Stack(t)
+	if len(stack) == 0 {
+		k.python.Check()
+	}
 	for _, f := range stack {
 		if isKazoo(f, "protocol/connection.py", "_submit") {
 			request := k.runtime.Argument(f, 1)

@@ -13,10 +13,9 @@ func HasLeftPython(executable string, t Thread) (left bool) {
 	}
 	var memory remote.Memory
 	err := memory.Visit(t.Memory, func() {
-		if python := cpython.Attach(&memory, string(t.Maps())); python != nil {
-			stack := python.Functions(t.Thread)
-			left = len(stack) == 0 || !frames.IsPythonTop(stack[len(stack)-1].Function)
-		}
+		python := cpython.Attach(&memory, string(t.Maps()))
+		stack := python.Functions(t.Thread)
+		left = python.HasThreads() && (len(stack) == 0 || !frames.IsPythonTop(stack[len(stack)-1].Function))
 	})
 	return left && err == nil
 }

@@ -44,7 +44,9 @@ type libraries interface {
 // Process is one execution of a readable program.
 type Process struct {
 	*Guest
+	name      string // of its executable
 	isJava    bool
+	unread    recorded.UnreadRuntime // set if the latest visit has failed
 	stubs     *hotspot.Stubs
 	memory    remote.Memory
 	runtime   runtime // nil until the process has loaded it
@@ -57,7 +59,8 @@ type Process struct {
 
 // Process begins one. Stubs is shared by the processes of a host.
 func (g *Guest) Process(executable string, stubs *hotspot.Stubs) *Process {
-	return &Process{Guest: g, isJava: path.Base(executable) == "java", stubs: stubs, origins: objects{}, asleep: map[int]int{}}
+	name := path.Base(executable)
+	return &Process{Guest: g, name: name, isJava: name == "java", stubs: stubs, origins: objects{}, asleep: map[int]int{}}
 }
 
 // maxAttempts bounds the searches for the runtime. A launcher may print or wait before it has loaded that.
@@ -75,8 +78,10 @@ func (p *Process) visit(t Thread, read func()) {
 		}
 		read()
 	})
+	p.unread = recorded.UnreadRuntime{}
 	if err != nil {
 		p.problem = cmp.Or(p.problem, err.Error())
+		p.unread = recorded.UnreadRuntime{Name: p.name, Reason: err.Error()}
 	}
 }
 
@@ -89,10 +94,7 @@ func (p *Process) attach(maps string) {
 		p.runtime, p.libraries = vm, &java{Process: p, vm: vm, queued: objects{}, failed: objects{}}
 	} else {
 		python := cpython.Attach(&p.memory, maps)
-		if python == nil {
-			remote.Fail("its Python is not a CPython from 3.8 to 3.14")
-		}
-		p.runtime, p.libraries = python, &kazoo{Process: p, queued: map[uint64]callsites.Site{}, closures: map[string][]recorded.Line{}}
+		p.runtime, p.libraries = python, &kazoo{Process: p, python: python, queued: map[uint64]callsites.Site{}, closures: map[string][]recorded.Line{}}
 	}
 	p.problem = ""
 }

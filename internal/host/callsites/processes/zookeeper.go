@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -18,8 +19,9 @@ type request struct {
 // written is a request that a guest has written to a socket.
 type written struct {
 	request
-	site callsites.Site
-	ops  int // the length of the history before it
+	site   callsites.Site
+	unread recorded.UnreadRuntime // why it has no site
+	ops    int                    // the length of the history before it
 }
 
 // requestsIn returns the numbered requests in a write, if that consists of whole frames.
@@ -47,6 +49,7 @@ func (p *Process) Sends(t Thread, b []byte) {
 	for _, r := range requestsIn(b) {
 		w := written{request: r, ops: len(p.log.Ops)}
 		p.visit(t, func() { w.site = p.libraries.writes(t.Thread, r) })
+		w.unread = p.unread
 		p.written = append(p.written, w)
 	}
 }
@@ -69,12 +72,12 @@ func (g *Guest) placeRequests() {
 	}
 }
 
-// SiteOf returns the call site of a request that the guest has just written.
-func (g *Guest) SiteOf(xid int32, op wire.OpCode) callsites.Site {
+// SiteOf returns the call site of a request that the guest has just written, or the runtime that could not be read for it.
+func (g *Guest) SiteOf(xid int32, op wire.OpCode) (callsites.Site, recorded.UnreadRuntime) {
 	for _, w := range slices.Backward(g.written) {
 		if w.request == (request{xid, op}) {
-			return w.site
+			return w.site, w.unread
 		}
 	}
-	return callsites.Site{}
+	return callsites.Site{}, recorded.UnreadRuntime{}
 }
