@@ -36,6 +36,9 @@ func TestCoverNamesTheExceptBlocksThatNeverRan(t *testing.T) {
 	out := sh(`printf '[run]\nbranch = true\n' >.coveragerc; hunt --plans plans -- python3 handlers.py`)
 	require.Regexp(t, `2 of 4\n\n.*\nhandlers.py:10 +parse +except KeyError\nhandlers.py:19 +unused \(never called\) +except \(OSError, EOFError\)\n`, out)
 	require.Regexp(t, `handlers.py .* 11, 17-20`, sh("python3 -m coverage combine zoobreak-out/coverage; python3 -m coverage report -m"))
+	// Now only the project's own data shows that it measures branches.
+	sh("rm .coveragerc; hunt -- python3 handlers.py; python3 -m coverage combine --append zoobreak-out/coverage")
+	sh("python3 -m coverage combine --append zoobreak-out/coverage/branches")
 	require.Contains(t, sh("hunt -- python3 -S handlers.py"), "unknown: no JVM or Python was measured")
 }
 

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import ast
+import contextlib
 import importlib
 import json
 import os
@@ -43,16 +44,29 @@ def shown(path: str) -> str:
     return os.path.relpath(path) if Path.cwd() in Path(path).parents else path
 
 
-def save(data_file: str, lines: dict[str, set[int]], arcs: dict[str, set[tuple[int, int]]]) -> None:
+def wants_branches() -> bool:
+    """coverage.py combines only data of one kind. The user's own data file also shows what a command line has asked for."""
+    coverage = importlib.import_module("coverage")
+    settings = coverage.Coverage()
+    own = coverage.CoverageData(settings.get_option("run:data_file"))
+    with contextlib.suppress(coverage.CoverageException):
+        own.read()
+        if os.path.isfile(own.data_filename()) and own.measured_files():
+            return bool(own.has_arcs())
+    return bool(settings.get_option("run:branch"))
+
+
+def save(data_file: Path, lines: dict[str, set[int]], arcs: dict[str, set[tuple[int, int]]] | None) -> None:
     coverage = importlib.import_module("coverage")
     relative = coverage.Coverage(data_file=None).get_option("run:relative_files")
     names = {path: shown(path) if relative else path for path in lines}
-    data = coverage.CoverageData(data_file)
+    data_file.parent.mkdir(exist_ok=True)
+    data = coverage.CoverageData(str(data_file))
     data.erase()
-    if any(arcs.values()):
-        data.add_arcs({name: arcs[path] for path, name in names.items()})
-    else:
+    if arcs is None:
         data.add_lines({name: lines[path] for path, name in names.items()})
+    else:
+        data.add_arcs({name: arcs[path] for path, name in names.items()})
     data.write()
 
 
@@ -65,7 +79,9 @@ def main(library: str, folder: str, data_file: str) -> None:
             if os.path.isfile(file["path"]):  # otherwise only a simulated host had it
                 lines[file["path"]].update(file["lines"])
                 arcs[file["path"]].update((start, end) for start, end in file["arcs"])
-    save(data_file, lines, arcs)
+    result = Path(data_file)
+    save(result, lines, arcs if wants_branches() else None)
+    save(result.parent / "branches" / result.name, lines, arcs)
     json.dump([handler for path in lines for handler in describe(path, lines[path])], sys.stdout)
 
 

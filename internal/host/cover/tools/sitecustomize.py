@@ -47,7 +47,8 @@ class Measurement:
             omit += [f"*{folder}*" for folder in INSTALLED]
         self.coverage.set_option("run:omit", omit)
         self.coverage.set_option("run:relative_files", False)
-        self.coverage.set_option("run:disable_warnings", ["no-data-collected", "module-not-imported", "module-not-measured"])
+        self.coverage.set_option("run:branch", True)  # the lines follow from the branches, and the user may need either
+        self.coverage.set_option("run:disable_warnings", ["no-data-collected", "module-not-imported", "module-not-measured", "no-sysmon"])
         self.coverage.start()
 
     def start_saving(self) -> None:
