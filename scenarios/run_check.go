@@ -35,6 +35,7 @@ func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) judge.Run {
 	for _, c := range set.always {
 		out.Checks = append(out.Checks, c.Check(log))
 	}
+	runchecks.NameFormerFailures(log, out.Checks)
 	return run
 }
 

@@ -66,8 +66,7 @@ func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, ro
 	case x.Unfinished:
 		shape, text = strings.TrimSuffix("it does not finish, in "+x.Place, ", in "), who+" is still running: "+x.Message
 	case x.Test != nil:
-		shape, text = "the test "+x.Test.Name+" fails", strings.TrimSuffix(who+" fails the test "+x.Test.Name+": "+x.Test.Message, ": ")
-		shape = strings.TrimSuffix(shape+"; "+x.Test.Cause, "; ")
+		shape, text = failedTestShape(x.Test), strings.TrimSuffix(who+" fails the test "+x.Test.Name+": "+x.Test.Message, ": ")
 	case x.Kind == history.Crashed:
 		shape = roles.crashShape(strings.TrimSuffix(cmp.Or(x.Exception, x.Exit)+" in "+x.Place, " in "), f)
 		text = strings.TrimSuffix(who+" ends with "+x.Exit+": "+explanation(x.Reason, x.Error, x.Message), ": ")
