@@ -33,11 +33,6 @@ func endsAtCallback(stack []history.Site) bool {
 	return len(stack) > 0 && frames.IsOfZooKeeperClient(stack[len(stack)-1]) && slices.ContainsFunc(stack, frames.IsUsers)
 }
 
-// isCaughtByKazoo relies on the outermost frame of a Python traceback being the one that has caught the exception.
-func isCaughtByKazoo(stack []history.Site) bool {
-	return endsAtCallback(stack) && stack[len(stack)-1].Package == ""
-}
-
 // javaCatcher asks who is logging, because a trace of Java has all frames of its thread, wherever it was caught. The name of the
 // logger serves where another thread or process prints the log.
 func javaCatcher(heading string, printer Printer) catcher {

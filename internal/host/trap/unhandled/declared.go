@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/wordline"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // prefix begins the line in which the library of a test framework reports an exception that the output would not show.
@@ -34,6 +35,11 @@ func (l *List) Declare(line string, now func() Moment) bool {
 	switch event {
 	case "logged":
 		l.Add(e.logged(heading))
+	case "logged-2":
+		e.Level = warnings.Level2
+		l.Add(e.logged(heading))
+	case "tested":
+		l.tested(e)
 	case "read":
 		l.Taken(e)
 	case string(recorded.FutureTask), string(recorded.TestBody):

@@ -99,6 +99,8 @@ func (e Exception) logged(heading string) Exception {
 		e.Part = recorded.Callback
 	case isUsers && own.IsAssertion():
 		e.Part = recorded.CaughtCheck
+	case isUsers && ofFreedFuture.MatchString(heading):
+		return e.ofFreedJob()
 	case isCaughtByKazoo(e.Stack):
 		return e.ofCallback()
 	}

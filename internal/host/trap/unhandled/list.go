@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // List has the first exception of each type and place in one incarnation of a program. The zero value is ready for use.
@@ -35,7 +36,7 @@ func (l *List) Read(line string, isError bool, now func() Moment, printer Printe
 	before := s.state
 	s.read(line, now, l.Add)
 	if before == inPython && s.state == outside && s.beginsAtTop() && printer != nil && printer.HasLeftProgram() {
-		s.latest.Part = recorded.MainThread
+		s.latest.Part, s.latest.Level = recorded.MainThread, warnings.Lax // also if its cause is a group
 	}
 	if s.state == inJava && s.catcher == unasked && endsAtCallback(s.latest.Stack) {
 		s.catcher = javaCatcher(s.heading, printer)

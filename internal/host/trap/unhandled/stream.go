@@ -24,6 +24,7 @@ const (
 	outside state = iota
 	inJava
 	inPython
+	inGroup      // in the traceback of a Python's exception group
 	beforeEffect // Python prints a cause first
 )
 
@@ -33,6 +34,7 @@ const maxRecent, maxFrames = 8, 200
 func (s *stream) read(line string, now func() Moment, done func(Exception)) {
 	switch {
 	case strings.TrimSpace(line) == "":
+	case s.readGroup(line, now, done):
 	case strings.HasPrefix(line, "Traceback (most recent call last)"):
 		s.beginPython(now(), done)
 	case s.state == inPython && line[0] == ' ':
@@ -58,12 +60,13 @@ func (s *stream) read(line string, now func() Moment, done func(Exception)) {
 }
 
 func (s *stream) beginPython(now Moment, done func(Exception)) {
-	heading := s.lineBefore(len(s.recent))
+	heading, next := s.lineBefore(len(s.recent)), Exception{Moment: now}
 	if s.state == beforeEffect { // the heading is about the last exception of a chain
 		heading, s.heading, s.latest.Part = s.heading, "", ""
+		next.Level = s.latest.Level // if the cause is a group, only level 2 has seen the heading
 	}
 	done(s.exception())
-	*s = stream{state: inPython, heading: heading, latest: Exception{Moment: now}}
+	*s = stream{state: inPython, heading: heading, latest: next}
 }
 
 func (s *stream) beginJava(now Moment, done func(Exception)) {
