@@ -34,12 +34,13 @@ const (
 	passAssertion     = "the test passes"
 	skipAssertion     = "the test skips itself: "
 	expectedAssertion = "the test fails as expected: "
+	setUpAssertion    = "the test fails in its set-up"
 )
 
 // testPhase says where a test has failed.
 type testPhase string
 
-const inTest, inTeardown testPhase = "test", "teardown"
+const inSetUp, inTest, inTeardown testPhase = "setup", "test", "teardown"
 
 // reportFaultFree fails a test as its framework would, without a plan or a timeline.
 func (t *frameworkTest) reportFaultFree(f campaign.Found) {
@@ -49,7 +50,10 @@ func (t *frameworkTest) reportFaultFree(f campaign.Found) {
 	r.conclude(testFailed, "the test fails without any fault or delay: %s", f.Finding.Message)
 	r.Signature, r.Frames, r.WithoutFaults = f.Finding.Signature, framesOf(shown), inTest
 	for _, a := range f.Outcome.Declared.Assertions() {
-		if a.Name == passAssertion {
+		switch a.Name {
+		case setUpAssertion:
+			r.WithoutFaults = inSetUp
+		case passAssertion:
 			r.WithoutFaults = inTeardown
 		}
 	}

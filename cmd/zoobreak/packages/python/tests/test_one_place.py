@@ -43,6 +43,13 @@ def test_a_client_does_not_rerun(project):
     assert code == 1 and declared.count('"ran"') == 1
 
 
+def test_a_rerun_hides_no_failure(project):
+    pytest.importorskip("pytest_rerunfailures")
+    project.write("test_a.py", "@pytest.mark.zoobreak(shrink=0)\ndef test_it(): zoobreak.always('it holds', False)")
+    out = project.hunt("-p", "rerunfailures", "--reruns=1").stdout
+    assert "1 failed, 1 rerun" in out and "a client runs test_it only once" in out
+
+
 def test_clients_get_the_arguments_from_outside(project):
     project.write("test_a.py", """
         import dataclasses

@@ -32,8 +32,15 @@ def arguments_of(item: pytest.Item) -> dict[str, object]:
     return arguments
 
 
-def export(item: pytest.Item) -> str:
-    """Returns the value of VARIABLE. It has a sum of each argument, and the argument itself if that can be sent."""
+def sums_of(item: pytest.Item) -> dict[str, str]:
+    return {name: _sum(value) for name, value in arguments_of(item).items()}
+
+
+def export(item: pytest.Item, without_variables: Mapping[str, str]) -> str:
+    """Returns the value of VARIABLE. It has a sum of each argument, and the argument itself if that can be sent.
+
+    A client whose argument has the sum in without_variables differs only because it lacks the user's variables.
+    """
     exported, room = {}, MAX_PICKLED
     for name, value in arguments_of(item).items():
         try:
@@ -42,7 +49,8 @@ def export(item: pytest.Item) -> str:
             pickled = b""
         pickled = pickled if len(pickled) <= room else b""
         room -= len(pickled)
-        exported[name] = [_sum(value), base64.b64encode(pickled).decode(), _variables_in(value)[:MAX_FROM_VARIABLES]]
+        from_variables = _variables_in(value)[:MAX_FROM_VARIABLES]
+        exported[name] = [_sum(value), base64.b64encode(pickled).decode(), from_variables, without_variables.get(name)]
     return json.dumps(exported)
 
 
@@ -60,7 +68,7 @@ def adopt(item: pytest.Item, simulated: list[str]) -> Iterator[str]:
     One is meant to differ if it has gained a simulated text, such as the servers' address or a variable of the marker.
     """
     own = arguments_of(item)
-    for name, (expected, pickled, from_variables) in json.loads(os.environ.get(VARIABLE) or "{}").items():
+    for name, (expected, pickled, from_variables, without_variables) in json.loads(os.environ.get(VARIABLE) or "{}").items():
         if name in own and _sum(own[name]) == expected:
             continue
         try:
@@ -73,7 +81,8 @@ def adopt(item: pytest.Item, simulated: list[str]) -> Iterator[str]:
             raise SetupError(f"the argument {name} of {item.name} is missing in the simulator, and cannot be pickled; "
                              "if it comes from a variable, pass that on with the marker's env")
         differs = f"the argument {name} comes out differently in the simulator"
-        if name not in own or outside and _is_another_case(item, own[name], outside[0], from_variables):
+        only_lacks_variables = name not in own or _sum(own[name]) == without_variables
+        if outside and (only_lacks_variables or _is_another_case(item, own[name], outside[0], from_variables)):
             own[name], = outside
             yield f"{differs}, so the clients got the value from outside; a plan replays only with that value"
         else:

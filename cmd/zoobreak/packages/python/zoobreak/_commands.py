@@ -33,6 +33,11 @@ def inner_pytest(item: pytest.Item, with_its_file: bool = False) -> list[str]:
     return [sys.executable, "-m", "pytest", "-s", INNER, *_forwarded(item.config), *_configuration(item.config), *tests]
 
 
+def collecting_pytest(item: pytest.Item) -> list[str]:
+    """Returns an inner pytest that only collects the file of a test."""
+    return [*inner_pytest(item)[:-1], "--collect-only", _file_of(item)]
+
+
 def replay_command(item: pytest.Item, with_its_file: bool = False) -> str:
     """It must run the test, also if the user has needed an option or a variable for that."""
     config = item.config

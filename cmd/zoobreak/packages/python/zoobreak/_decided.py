@@ -68,6 +68,13 @@ def run_once(config: pytest.Config) -> None:
             setattr(hook, "function", _without_skips(hook.function))
 
 
+def reruns_note(item: pytest.Item) -> list[str]:
+    """Explains the failure of a test that plain pytest might pass at its second attempt."""
+    if not (item.get_closest_marker("flaky") or any(item.config.getoption(name, None) for name in ("reruns", "retries", "force_flaky"))):
+        return []
+    return [f"a client runs {item.name} only once, and a rerun repeats the hunt with its saved plans (test-differs)"]
+
+
 def _without_skips(hook: Callable[..., object]) -> Callable[..., None]:
     @wraps(hook)
     def call(*arguments: object) -> None:

@@ -38,28 +38,43 @@ class Handover(TypedDict, total=False):
     raises: bool  # the marker xfail applies, and names exceptions, which only the inner pytest sees
 
 
-def hunt(item: pytest.Item, can_join: Callable[[pytest.Item], bool], attempt: Callable[[Handover], Result]) -> Result:
-    """Hunts a test with as few others as it needs."""
+def hunt(item: pytest.Item, can_join: Callable[[pytest.Item], bool], attempt: Callable[[Handover, list[str]], Result]) -> Result:
+    """Hunts a test with as few others as it needs. An attempt also takes warnings of how the test differs from that in plain pytest."""
     handover = _expectation(item)
     of_file = [other for other in item.session.items if other is item or other.path == item.path and can_join(other) and _runs(other)]
     place = of_file.index(item)
     earlier, later = of_file[:place][:MAX_COMPANIONS], of_file[place + 1:][:MAX_COMPANIONS]
 
-    def together(tests: Sequence[pytest.Item]) -> Result:
+    def together(tests: Sequence[pytest.Item], *differences: str) -> Result:
         own = handover.copy()
         if len(tests) > 1:
             own["tests"] = [_name(test) for test in tests]
-        return attempt(own)
+        return attempt(own, [*differences, *_left_out(item, earlier)])
 
-    depends = any(item.get_closest_marker(name) for name in ORDER_MARKERS) and not _has_plans_of_lone_test(item)
+    depends = bool(earlier) and _has_order(item) and not _has_plans_of_lone_test(item)
     result = together([*earlier, item] if depends else [item])
     if earlier and not depends and "without_faults" in result:
         result = together([*earlier, item])
+    elif depends and result.get("without_faults") == "setup":  # its fixtures may count on a process of their own, as for a fixed port
+        alone = together([item], f"{item.name} ran alone in spite of its order, because its set-up fails after the earlier tests")
+        result = result if "without_faults" in alone else alone
     if later and result.get("without_faults") == "teardown":  # that of a shared fixture may check what all tests have done
         result = together([*earlier, item, *later])
     if handover.get("raises") and result["verdict"] != "pass":
         item.stash[xfailed_key] = None  # the type of the hunt's own exception says nothing
     return result
+
+
+def _has_order(item: pytest.Item) -> bool:
+    return any(item.get_closest_marker(name) for name in ORDER_MARKERS)
+
+
+def _left_out(item: pytest.Item, companions: list[pytest.Item]) -> list[str]:
+    """Warns if a declared order puts a test before this one that cannot run in the same process."""
+    before = item.session.items[:item.session.items.index(item)] if _has_order(item) else []
+    missing = [other for other in before if other not in companions and (other.path == item.path or _has_order(other)) and _runs(other)]
+    return [f"{item.name} has an order, but {other.nodeid} does not run before it in the simulator; "
+            f"only up to {MAX_COMPANIONS} tests of the same file do, if they have ensemble=False" for other in missing[-1:]]
 
 
 def _expectation(item: pytest.Item) -> Handover:

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, NoReturn
 
 import pytest
 
-from . import _arguments, _decided, _exceptions
+from . import _arguments, _decided, _exceptions, _variables
 from ._body import Body
 from ._client import Client
 from ._declarations import reachable
@@ -24,7 +24,7 @@ from ._output import emit
 from ._scope import checks_of
 from ._stopping import TEARDOWN_SECONDS, Stopped, Stopping
 from ._threads import FAILURES, watch_threads
-from ._words import describe, join
+from ._words import describe, join, message_of
 from .properties import _defined, _serve
 
 if TYPE_CHECKING:
@@ -90,21 +90,26 @@ class Inner:
         def hand_over(*arguments: object, **keywords: object) -> None:
             if os.getpid() != process or not self.name or self.ran:
                 execute(*arguments, **keywords)
-            self.declare()
-            warn("the test calls exec, so the new program is judged in place of the rest of the test and its teardown")
-            emit("\nzoobreak: test-ended")
+            _exceptions.observe(self.end_before_exec)
             try:
                 execute(*arguments, **keywords)
             finally:  # it returns only if it has failed
-                emit("zoobreak:", began)
+                _exceptions.observe(lambda: emit("zoobreak:", began))
 
         setattr(os, name, hand_over)
+
+    def end_before_exec(self) -> None:
+        self.declare()
+        warn("the test calls exec, so the new program is judged in place of the rest of the test and its teardown")
+        emit("\nzoobreak: test-ended")
 
     def pytest_itemcollected(self, item: pytest.Item) -> None:
         self.collected.append(item)
 
     def pytest_runtestloop(self, session: pytest.Session) -> None:
         if session.testsfailed and not self.collected:  # pytest reports why it could not import the module
+            return
+        if _variables.answer(self.collected):
             return
         try:
             item = _decided.select(session.config, self.collected)
@@ -132,12 +137,15 @@ class Inner:
 
         def exit_with_verdict(status: int) -> NoReturn:
             if os.getpid() == process:
-                if status == 0 and not self.ran and not self.stopped:
-                    self.fail(SystemExit("the test calls os._exit(0) before its end"), here=True)
-                self.conclude(status)
+                _exceptions.observe(lambda: self.end_before_exit(status))
             self.exit(status)
 
         setattr(os, "_exit", exit_with_verdict)
+
+    def end_before_exit(self, status: int) -> None:
+        if status == 0 and not self.ran and not self.stopped:
+            self.fail(SystemExit("the test calls os._exit(0) before its end"), here=True)
+        self.conclude(status)
 
     def enter(self, phase: str | None) -> None:
         watch_threads(self.fail_now)
@@ -216,6 +224,8 @@ class Inner:
             return
         if error is not None and self.is_part_of_stopping(error) or report.passed and (error is None or self.attempts <= 1):
             return
+        if self.existing and report.when == "setup":
+            reachable("the test fails in its set-up")
         self.fail(error or AssertionError(report.longreprtext))
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
@@ -263,7 +273,7 @@ class Inner:
         if any(error is known for known in self.failures):
             return
         self.failures.append(error)
-        self.undeclared.append(join("test-failed", self.name, type(error).__name__, *describe(error, str(error), here)))
+        self.undeclared.append(join("test-failed", self.name, type(error).__name__, *describe(error, message_of(error), here)))
         # A test that runs until SIGTERM and fails before it has the signature of a crash, which stored plans have too.
         if self.stopping is None or self.client is not None or self.stopped:
             self.declare()

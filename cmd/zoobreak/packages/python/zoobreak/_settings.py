@@ -6,26 +6,22 @@ from collections.abc import Iterable, Mapping
 
 import pytest
 
-from ._table import LEVELS, SETTINGS
+from ._setting_options import PLUGIN, SettingOptions
+from ._table import SETTINGS
 
 # Those that Python reserves end in an underscore. The marker's older name for "with" is faults.
 KEYWORDS = {name.replace("-", "_") + "_" * (name in ("for", "with")): name for name in SETTINGS}
 
 
-def add_options(group: pytest.OptionGroup) -> None:
-    for name, (form, usage) in SETTINGS.items():
-        if form:
-            group.addoption(f"--zoobreak-{name}", action="append", metavar=form.upper(), help=usage)
-        else:
-            group.addoption(f"--zoobreak-{name}", action="store_true", help=usage)
-        for level in LEVELS.get(name, []):  # a switch with an optional value would take the path that follows it
-            group.addoption(f"--zoobreak-{name}={level}", action="store_const", const=level, dest=f"zoobreak_{name}", default=False,
-                            help=f"the same at level {level}")
-
-
 def of_command_line(config: pytest.Config) -> list[str]:
-    given = {name: config.getoption(f"--zoobreak-{name}") or None for name in SETTINGS}
-    return ["--settings-from=option", *as_flags(given)]
+    options = config.pluginmanager.get_plugin(PLUGIN)
+    assert isinstance(options, SettingOptions)
+    return ["--settings-from=option", *as_flags(options.given(config))]
+
+
+def of_marker(keywords: Mapping[str, object]) -> dict[str, object]:
+    """A false value turns off a pattern or a list of names, as in expect=HAS_BUG and "process-crash"."""
+    return {KEYWORDS[name]: (value or None) if name in ("expect", "packages") else value for name, value in keywords.items()}
 
 
 def as_flags(settings: Mapping[str, object]) -> list[str]:

@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import re
+import sys
 import threading
 import traceback
 import warnings
@@ -9,6 +10,7 @@ from collections.abc import Callable
 
 import pytest
 
+from ._exceptions import observe
 from ._output import emit_error
 from ._words import is_users
 
@@ -23,18 +25,24 @@ def watch_threads(failed: Callable[[BaseException], None]) -> None:
         return
 
     def hook(crash: threading.ExceptHookArgs) -> None:
-        error = crash.exc_value
-        if error is not None and not isinstance(error, SystemExit):
-            # zoobreak knows a thread's crash by the text that Python prints for it.
-            name = crash.thread.name if crash.thread else threading.get_ident()
-            stack = "".join(traceback.format_exception(type(error), error, error.__traceback__))
-            emit_error(f"Exception in thread {name}:\n{stack}")
-            if _is_assertion_of_test(error) and not _is_ignored(f"Exception in thread {name}\n\n{stack}"):
-                failed(error)
-        if owner.startswith("_pytest"):  # the project may have made pytest's warning an error
+        observe(lambda: _report_crash(crash, failed))
+        # The project may have made pytest's warning an error, or the program may read what Python prints.
+        if owner.startswith("_pytest") or sys.stderr is not sys.__stderr__:
             former(crash)
 
     threading.excepthook = hook
+
+
+def _report_crash(crash: threading.ExceptHookArgs, failed: Callable[[BaseException], None]) -> None:
+    """zoobreak knows the crash of a thread by the text that Python prints for it."""
+    error = crash.exc_value
+    if error is None or isinstance(error, SystemExit):
+        return
+    name = crash.thread.name if crash.thread else threading.get_ident()
+    stack = "".join(traceback.format_exception(type(error), error, error.__traceback__))
+    emit_error(f"Exception in thread {name}:\n{stack}")
+    if _is_assertion_of_test(error) and not _is_ignored(f"Exception in thread {name}\n\n{stack}"):
+        failed(error)
 
 
 def _is_assertion_of_test(error: BaseException) -> bool:

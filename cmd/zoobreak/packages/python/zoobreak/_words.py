@@ -24,6 +24,13 @@ def split(line: bytes) -> list[bytes]:
     return [b"" if word == b"%" else unquote_to_bytes(word) for word in line.split()]
 
 
+def message_of(error: BaseException) -> str:
+    try:
+        return str(error)
+    except Exception:  # the program would not have met this
+        return ""
+
+
 def describe(error: BaseException, message: str, here: bool = False) -> list[str | int]:
     """Returns a message, followed by the user's frames of an exception or of this call, innermost first."""
     stack = traceback.extract_stack() if here else traceback.extract_tb(error.__traceback__)

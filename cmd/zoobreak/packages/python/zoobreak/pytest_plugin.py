@@ -19,7 +19,7 @@ from pathlib import Path
 
 import pytest
 
-from . import _arguments, _existing, _settings
+from . import _arguments, _decided, _existing, _setting_options, _settings, _variables
 from ._client import Client
 from ._commands import COMMAND_LINE, INNER, NO_SKIPS, inner_pytest, name_of, replay_command
 from ._display import PROGRESS, RESULT, Display, failure_of, show_doubts, show_progress
@@ -79,10 +79,10 @@ def repeated(flag: str, values: str | Iterable[str]) -> list[str]:
 
 def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
     pluginmanager.register(CommandLine(parser), COMMAND_LINE)
+    pluginmanager.register(_setting_options.SettingOptions(parser, pluginmanager), _setting_options.PLUGIN)
     if "ZOOBREAK_INSTANCE" in os.environ:  # this hook is the first, and pytest has not begun to capture
         keep_descriptors()
     group = parser.getgroup("zoobreak")
-    _settings.add_options(group)
     group.addoption("--zoobreak-plan", metavar="FILE", help="run only this plan, in the test that it belongs to")
     group.addoption("--zoobreak-real", action="store_true", help="replay saved plans on ordinary processes, without isolation; no seeds")
     group.addoption("--zoobreak-runs", metavar="N", help="with --zoobreak-real: how often each plan runs")
@@ -178,13 +178,15 @@ def run(item: pytest.Item) -> None:
     try:
         options = options_of(item)
         attempt = partial(hunt_item, item, options)
-        result = attempt({}) if options.ensemble else _existing.hunt(item, needs_no_ensemble, attempt)
+        result = attempt({}, []) if options.ensemble else _existing.hunt(item, needs_no_ensemble, attempt)
     except SetupError as e:
         result = Result(verdict="error", headline=str(e))
     except pytest.fail.Exception as e:  # from the signal of pytest-timeout
         progress: str = item.stash.get(PROGRESS, "its start")
         result = Result(verdict="undecided", headline=f"{e} The hunt has no verdict; it was at: {progress}. "
                         "A timeout is for all plans and seeds, in real time: give this test @pytest.mark.timeout(0).")
+    if result["verdict"] == "fail":
+        result["warnings"] = [*(result.get("warnings") or []), *_decided.reruns_note(item)]
     item.stash[RESULT] = result
     if "expected_failure" in result:
         pytest.xfail(result["expected_failure"])
@@ -211,7 +213,7 @@ def options_of(item: pytest.Item) -> Options:
             for wrong in [*marker.args, *(name for name in marker.kwargs if name not in KEYWORDS)]:
                 raise SetupError(f"the marker zoobreak has no argument {wrong!r}; {keywords_near(wrong)}")
             own = {name: value for name, value in marker.kwargs.items() if name in OWN_KEYWORDS}
-            settings = {_settings.KEYWORDS[name]: value for name, value in marker.kwargs.items() if name not in own}
+            settings = _settings.of_marker({name: value for name, value in marker.kwargs.items() if name not in own})
             options = dataclasses.replace(options, **own, settings={**options.settings, **settings})
     return options
 
@@ -221,7 +223,7 @@ def keywords_near(wrong: object) -> str:
     return f"did you mean {near[0]}?" if near else "its keywords are " + ", ".join(KEYWORDS)
 
 
-def hunt_item(item: pytest.Item, options: Options, handover: _existing.Handover) -> Result:
+def hunt_item(item: pytest.Item, options: Options, handover: _existing.Handover, differences: list[str]) -> Result:
     """Paths are relative to where pytest was started, so that the commands in reports work from there."""
     config, cwd = item.config, item.config.invocation_params.dir
     plans = plans_of(item)
@@ -242,6 +244,7 @@ def hunt_item(item: pytest.Item, options: Options, handover: _existing.Handover)
         *repeated("--checker", checker_of(item, options)),
         *options.hunt_flags(),
         *repeated("--warn=property-untested", left_out(item)),
+        *repeated("--warn=test-differs", differences),
     ]
     if options.scenario is None:
         return hunt_clients(item, options, flags, handover)
@@ -249,7 +252,9 @@ def hunt_item(item: pytest.Item, options: Options, handover: _existing.Handover)
 
 
 def hunt_clients(item: pytest.Item, options: Options, flags: list[str], handover: _existing.Handover) -> Result:
-    env = {_arguments.VARIABLE: _arguments.export(item)} if _arguments.arguments_of(item) else {}
+    env = {}
+    if _arguments.arguments_of(item):
+        env[_arguments.VARIABLE] = _arguments.export(item, _variables.sums_without_variables(item, dict(options.env)))
     if handover:
         env[_existing.VARIABLE] = json.dumps(handover)
     passed_on = [*env, *(name for name in PLUGIN_VARIABLES if name in os.environ)]

@@ -1,0 +1,108 @@
+"""The hooks in a client's process report what nobody has handled, and the program cannot tell that they are there."""
+import re
+
+import pytest
+
+PROGRAM = """
+    import asyncio, concurrent.futures as futures, contextlib, io, logging, traceback, weakref
+
+    def fail(): raise KeyError("lost")
+
+    def failed():
+        with futures.ThreadPoolExecutor() as pool:
+            return pool.submit(fail)
+
+    def log_as_library(message):
+        try:
+            fail()
+        except KeyError:
+            return logging.getLogRecordFactory()("lib", 40, logging.__file__, 1, message, (), sys.exc_info())
+"""
+
+UNCHANGED = PROGRAM + """
+    class Unprintable(Exception):
+        def __str__(self): raise ValueError()
+
+    def test_it():
+        future = futures.Future()
+        future.set_exception(KeyError)
+        assert future.exception() is KeyError
+
+        future = failed()
+        assert vars(future).keys() == vars(futures.Future()).keys()
+        with pytest.raises(KeyError) as raised:
+            future.result()
+        assert not any("zoobreak/_" in frame.filename for frame in traceback.extract_tb(raised.tb))
+        future, raised = weakref.ref(future), None
+        assert future() is None
+
+        assert logging.getLogRecordFactory() is logging.LogRecord
+        for trace in (), (None,), (1, 2, 3), True:
+            logging.LogRecord("asyncio", 40, "", 1, "", (), trace)
+        log_as_library(Unprintable())
+        logging.LogRecord("asyncio", 40, "", 1, "", (), (Unprintable, Unprintable(), None))
+
+        os.closerange(3, 100)
+        assert isinstance(failed().exception(), KeyError)
+        log_as_library("closed")
+        print("the end")
+        os._exit(7)
+"""
+
+
+def test_the_program_sees_no_hook(project):
+    project.write("test_a.py", UNCHANGED)
+    for flags in [], ["--zoobreak-inner"]:
+        done = project.pytest("-s", *flags, "test_a.py::test_it", ZOOBREAK_INSTANCE="2", PYTHONUNBUFFERED="1")
+        assert done.returncode == 7 and "the end" in done.stdout
+
+
+def test_only_the_users_code_reads_a_future(project):
+    cases = {
+        "failed(); repr(failed())": "future future",
+        "failed().exception()": "future read",
+        "with pytest.raises(KeyError): list(futures.ThreadPoolExecutor().map(lambda _: fail(), [1]))": "future read",
+        "futures.wait([failed()], return_when=futures.FIRST_EXCEPTION)": "future tested",
+        "with pytest.raises(KeyError): asyncio.run(asyncio.to_thread(fail))": "future read",
+    }
+    body = "".join(f"\n        {statement}\n        zoobreak.reachable('next')" for statement in cases)
+    code, declared = project.client(PROGRAM + "\n    def test_it():" + body)
+    events = [" ".join(re.findall(r"test-exception (\w+)", part)) for part in declared.split("next")]
+    assert code == 0 and events[:-1] == list(cases.values())
+
+
+def test_a_record_of_the_users_class_is_reported_at_level_2(project):
+    _, declared = project.client(PROGRAM + """
+    def test_it():
+        log_as_library("first")
+        logging.setLogRecordFactory(type("Record", (logging.getLogRecordFactory(),), {}))
+        log_as_library("second")
+    """)
+    assert re.findall(r"test-exception (\S+ \w+)", declared) == ["logged first", "logged-2 second"]
+
+
+def test_a_dropped_job_and_a_listener_of_a_cache_fail_only_at_level_2(project):
+    pytest.importorskip("kazoo")
+    project.write("test_a.py", PROGRAM + """
+    from kazoo.client import KazooClient
+    from kazoo.recipe.cache import TreeCache
+
+    @pytest.mark.zoobreak(ensemble=False, shrink=0)
+    def test_job():
+        async def main():
+            asyncio.get_running_loop().run_in_executor(None, fail)
+            await asyncio.sleep(1)
+        asyncio.run(main())
+
+    @pytest.mark.zoobreak(shrink=0)
+    def test_listener():
+        zk = KazooClient(os.environ["ZOOKEEPER"])
+        zk.start()
+        cache = TreeCache(zk, "/a")
+        cache.listen(lambda event: fail())
+        cache.start()
+        time.sleep(3)
+    """)
+    out = project.hunt("--zoobreak-strict").stdout
+    assert "2 passed" in out and out.count("KeyError: 'lost'") == 2
+    assert "2 failed" in project.hunt("--zoobreak-strict=2").stdout
