@@ -24,6 +24,6 @@ type WriteSites struct {
 
 // UnreadRuntime is a JVM or a Python whose stacks cannot be read. The zero value is none.
 type UnreadRuntime struct {
-	Name   string `json:"name"` // of its executable
+	Name   string `json:"name"` // of a JVM's release, or of a Python's executable
 	Reason string `json:"reason"`
 }

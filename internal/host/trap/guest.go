@@ -46,7 +46,7 @@ type Guest struct {
 	printing    *processes.Step  // of the line that is being read, if it has a call site
 	sites       *processes.Guest // nil unless call sites are collected
 
-	pointsProblem error
+	pointsProblem recorded.UnreadRuntime
 	unreadPythons []*points.Finder // that could not read their processes at first
 
 	// The latest incarnation.
@@ -74,8 +74,10 @@ type Guest struct {
 // BuildTool returns the name of a tool like make that the guest has run while the times of files were hidden, or "".
 func (g *Guest) BuildTool() string { return g.buildTool }
 
-// PointsProblem says why the threads of a JVM could not be delayed at all the points in its code, or is nil.
-func (g *Guest) PointsProblem() error { return g.pointsProblem }
+// PointsProblem returns a JVM whose threads could not be delayed at all the points in its code.
+func (g *Guest) PointsProblem() (_ recorded.UnreadRuntime, found bool) {
+	return g.pointsProblem, g.pointsProblem.Name != ""
+}
 
 // UnreadPython returns a Python whose threads were delayed although their stacks could never be read.
 func (g *Guest) UnreadPython() (_ recorded.UnreadRuntime, found bool) {

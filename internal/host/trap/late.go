@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/points"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 )
 
@@ -124,8 +125,8 @@ func (t *thread) passHook() bool {
 // visit counts a visit of a point, and begins its delay if it has one. More says that later visits matter.
 func (t *thread) visit(p points.Point, stop *hotspot.Stop) (isLate, more bool) {
 	g, f := t.host.guest, t.process.points
-	if g.pointsProblem == nil {
-		g.pointsProblem = f.Problem
+	if g.pointsProblem.Name == "" && f.Problem != nil {
+		g.pointsProblem = processes.UnreadJVM(t.stopped(), f.Problem)
 	}
 	if p.Weight == 0 {
 		return false, false

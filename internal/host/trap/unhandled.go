@@ -15,6 +15,13 @@ type exceptions struct {
 	lists []*unhandled.List // by incarnation
 	// printer is set while a thread prints a line.
 	printer unhandled.Printer
+	// unwatched is the first JVM whose futures could not be followed.
+	unwatched recorded.UnreadRuntime
+}
+
+// UnwatchedFutures returns a JVM in which the exceptions of futures have gone unseen.
+func (g *Guest) UnwatchedFutures() (_ recorded.UnreadRuntime, found bool) {
+	return g.exceptions.unwatched, g.exceptions.unwatched.Name != ""
 }
 
 // unhandled returns the list of the latest incarnation.

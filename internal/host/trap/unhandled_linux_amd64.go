@@ -52,6 +52,13 @@ func (t *thread) searchFutures() {
 	}
 	f.nextSearch = t.host.mono + searchInterval
 	f.Probe(t.stopped(), t.host.probeStubs())
+	t.noteUnseenFutures()
+}
+
+func (t *thread) noteUnseenFutures() {
+	if x, problem := &t.host.guest.exceptions, t.process.futures.Problem; problem != nil && x.unwatched.Name == "" {
+		x.unwatched = processes.UnreadJVM(t.stopped(), problem)
+	}
 }
 
 // passFuture takes a thread that has stopped in a probe.
@@ -69,6 +76,7 @@ func (t *thread) passFuture() {
 			g.unhandled().Add(e)
 		}
 	}
+	t.noteUnseenFutures()
 	if !f.SeesReads() {
 		g.unhandled().Forget(recorded.FutureTask)
 	}

@@ -2,6 +2,7 @@ package deployment
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -33,7 +34,8 @@ func (d *Deployment) DescribeEnd(end *history.End) {
 		}
 	}
 	end.NothingReadBack, end.LossConfirmed = d.claims.nothingReadBack, d.claims.lossConfirmed
-	end.Warnings = slices.Concat(end.Warnings, d.claims.run.Warnings(), d.options.Archives.warnings(), d.missingPoints(), d.unreadPythons())
+	end.Warnings = slices.Concat(end.Warnings, d.claims.run.Warnings(), d.options.Archives.warnings())
+	end.Warnings = slices.Concat(end.Warnings, d.missingPoints(), d.unwatchedFutures(), d.unreadPythons())
 }
 
 // unreadPythons warns of the first Python whose threads were delayed without knowledge of its stacks.
@@ -50,12 +52,23 @@ func (d *Deployment) unreadPythons() []history.Warning {
 // missingPoints warns of the first JVM whose threads could not be delayed in all its code.
 func (d *Deployment) missingPoints() []history.Warning {
 	for i, g := range d.guests {
-		if err := g.PointsProblem(); err != nil {
+		if r, found := g.PointsProblem(); found {
+			const lost = "on %s, threads of the role %s could not be delayed at all monitors, fields and calls, because %s"
 			return []history.Warning{{
-				Kind: warnings.NoThreadPoints, Subject: d.roles[i],
-				Message: "threads of the role " + d.roles[i] + " were late at wake-ups, but not at all monitors, fields and calls: " + err.Error(),
-				Remedy:  "use a HotSpot JVM of Java 8 to 25, without a limit on its virtual memory",
+				Kind: warnings.NoThreadPoints, Subject: d.roles[i], Message: fmt.Sprintf(lost, r.Name, d.roles[i], r.Reason),
+				Remedy: "use a HotSpot JVM of Java 8 to 25, without a limit on its virtual memory",
 			}}
+		}
+	}
+	return nil
+}
+
+// unwatchedFutures warns of the first JVM whose executors could not be watched.
+func (d *Deployment) unwatchedFutures() []history.Warning {
+	for _, g := range d.guests {
+		if r, found := g.UnwatchedFutures(); found {
+			lost := "a task of an executor can fail unnoticed, because " + r.Reason
+			return []history.Warning{warnings.ModeLost("the check for unread futures", r.Name, lost, "use a HotSpot JVM of Java 8 to 25")}
 		}
 	}
 	return nil

@@ -25,6 +25,9 @@ type Finder struct {
 	vm     *hotspot.VM          // nil unless it is a JVM that can be read
 	python *cpython.Interpreter // likewise
 
+	hasStacks    bool
+	failedStacks int // before the first that could be read
+
 	runsJava, isHooked bool
 	// starting says that the JVM's program has yet to start a thread or to wait. It has no rival until then, and would only use up
 	// the time for delays.
@@ -115,16 +118,14 @@ func (f *Finder) IsInternal(futex uint64) bool { return f.python != nil && f.pyt
 // AtWakeUp returns the point of a thread whose call has ended. It has the thread's name unless a function is known.
 func (f *Finder) AtWakeUp(t processes.Thread, thread string, action recorded.Action) Point {
 	var stack []remote.Frame
-	f.try(t, func() {
+	err := f.memory.Visit(t.Memory, func() {
 		if f.vm != nil {
 			stack = f.vm.StackUntil(t.Thread, func(in remote.Frame) bool { return isOfProgram(in.Site) })
 		} else if f.python != nil {
 			stack = f.python.Functions(t.Thread)
 		}
 	})
-	if len(stack) > 0 {
-		f.UnreadPython = recorded.UnreadRuntime{}
-	}
+	f.noteStack(stack, err)
 	if f.vm != nil && len(stack) == 0 { // one of the JVM's own
 		return Point{}
 	}
@@ -141,6 +142,20 @@ func (f *Finder) AtWakeUp(t processes.Thread, thread string, action recorded.Act
 		called = f.functionOf(stack[i-1].Site).name
 	}
 	return f.functionOf(stack[i].Site).point(action, called)
+}
+
+// noteStack finds out whether no stack of the process can be read. A few may fail while a JVM starts.
+func (f *Finder) noteStack(stack []remote.Frame, err error) {
+	const tolerated = 3
+	if len(stack) > 0 {
+		f.hasStacks, f.UnreadPython = true, recorded.UnreadRuntime{}
+	}
+	if err != nil && f.vm != nil && !f.hasStacks {
+		f.failedStacks++
+		if f.failedStacks > tolerated {
+			f.Problem = cmp.Or(f.Problem, err)
+		}
+	}
 }
 
 // heaviest returns the index of the program's innermost frame of the greatest weight, or -1.

@@ -1,6 +1,7 @@
 package processes
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -16,6 +17,9 @@ const futureTask = "java.util.concurrent.FutureTask"
 // Futures follows the exceptions of a JVM's executors. Unlike a Process it works in every run, so it reads little, and nothing
 // that it returns depends on the project's source. The zero value is ready for use.
 type Futures struct {
+	// Problem is the first reason why exceptions have gone unseen, or nil.
+	Problem error
+
 	jvm
 	class          uint64
 	failures       int // of reading the JVM
@@ -70,6 +74,9 @@ func (f *Futures) Probe(t Thread, stubs *hotspot.Stubs) {
 	})
 	if err != nil {
 		f.failures++
+		if f.class != 0 || f.failures == maxAttempts { // until it has classes, the JVM may still be starting
+			f.Problem = err
+		}
 	}
 }
 
@@ -78,7 +85,7 @@ func (f *Futures) Probed(t Thread, pushed uint64) (all []FutureError) {
 	if !f.isProbed {
 		return nil
 	}
-	_ = f.visit(t, func() {
+	f.watch(t, func() {
 		entered := f.vm.ProbedFrame(pushed)
 		if !strings.HasPrefix(entered.Function, futureTask+".") {
 			return
@@ -99,6 +106,8 @@ func (f *Futures) Probed(t Thread, pushed uint64) (all []FutureError) {
 	}
 	return all
 }
+
+func (f *Futures) watch(t Thread, read func()) { f.Problem = cmp.Or(f.Problem, f.visit(t, read)) }
 
 // These are among the states of a task. One that was canceled has none of them.
 const taskRuns, taskHasResult, taskHasFailed = 0, 2, 3
@@ -126,7 +135,7 @@ func (f *Futures) taken(t Thread, entered remote.Frame) []FutureError {
 // followReader returns the exception if the code that has just taken it drops it. A stack that cannot be read proves no drop.
 func (f *Futures) followReader(t Thread, pushed uint64, e FutureError) []FutureError {
 	var stack []history.Site
-	_ = f.visit(t, func() { stack = sitesOf(f.vm.ProbedStack(pushed)) })
+	f.watch(t, func() { stack = sitesOf(f.vm.ProbedStack(pushed)) })
 	switch reader := readerOf(stack); {
 	case reader == dropsIt:
 		return []FutureError{e.as(Dropped)}

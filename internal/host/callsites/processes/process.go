@@ -46,7 +46,7 @@ type Process struct {
 	*Guest
 	name      string // of its executable
 	isJava    bool
-	unread    recorded.UnreadRuntime // set if the latest visit has failed
+	unread    recorded.UnreadRuntime // see noteVisit
 	stubs     *hotspot.Stubs
 	memory    remote.Memory
 	runtime   runtime // nil until the process has loaded it
@@ -78,10 +78,22 @@ func (p *Process) visit(t Thread, read func()) {
 		}
 		read()
 	})
-	p.unread = recorded.UnreadRuntime{}
-	if err != nil {
-		p.problem = cmp.Or(p.problem, err.Error())
+	p.noteVisit(t, err)
+}
+
+// noteVisit keeps a JVM's failure until some stack has been read, because most visits need little of its layout.
+func (p *Process) noteVisit(t Thread, err error) {
+	if !p.isJava || p.hasLines {
+		p.unread = recorded.UnreadRuntime{}
+	}
+	if err == nil {
+		return
+	}
+	p.problem = cmp.Or(p.problem, err.Error())
+	if !p.isJava {
 		p.unread = recorded.UnreadRuntime{Name: p.name, Reason: err.Error()}
+	} else if p.unread.Name == "" {
+		p.unread = UnreadJVM(t, err)
 	}
 }
 
@@ -96,7 +108,7 @@ func (p *Process) attach(maps string) {
 		python := cpython.Attach(&p.memory, maps)
 		p.runtime, p.libraries = python, &kazoo{Process: p, python: python, queued: map[uint64]callsites.Site{}, closures: map[string][]recorded.Line{}}
 	}
-	p.problem = ""
+	p.problem, p.unread = "", recorded.UnreadRuntime{}
 }
 
 // Stopped takes a system call before it is handled. MayWake says that it starts a thread, or can end the wait of one.
