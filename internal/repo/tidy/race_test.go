@@ -22,6 +22,7 @@ var unraced = map[string]string{
 	"bench/snapshots":                        "it has no tests, and its two goroutines wait for commands",
 	"bench/zookeeper":                        "its tests are about arithmetic",
 	"docs/course/exercises":                  "its tests run it in other builds",
+	"internal/host/gotest":                   "its test only looks up fields; the rest is raced in the tests of zootest",
 	"internal/host/bubbleclock":              "it does nothing under the race detector",
 	"internal/repo/mutants":                  "it starts the go command",
 	"internal/repo/exampleplans":             "it starts no goroutine",
