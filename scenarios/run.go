@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/divergence"
@@ -149,9 +150,7 @@ func notify(f func()) {
 // Recheck judges the history of a saved run of the plan again, without running anything. The saved outcome must have
 // its History. The result is that of Run with Options.CrossCheck set to 1.
 func Recheck(s *Scenario, p *Plan, saved *outcome.Outcome) *outcome.Outcome {
-	out, log := *saved, *saved.History
-	out.Checks, out.Reason, out.Doubts, out.Warnings = runchecks.OfProcess(saved), "", nil, nil
-	out.Ledger = nil
+	out, log := judge.Reopen(saved), *saved.History
 	if log.End == nil {
 		log.End = runchecks.EarlyEnd(saved)
 	}
@@ -161,10 +160,7 @@ func Recheck(s *Scenario, p *Plan, saved *outcome.Outcome) *outcome.Outcome {
 		set.CrossCheck(&log, &out, 1)
 	}
 	set.settle(&log, &out, run)
-	out.Reinstate(func(d outcome.Doubt) bool { // a control run has cleared it, which no history shows
-		_, found := saved.Find(d.Finding.Signature)
-		return found && len(saved.Limits) > 0
-	})
+	judge.Review(&out, judge.Controls{Original: saved})
 	s.requireProperties(p, &out)
 	s.closeLedger(&out)
 	return &out

@@ -116,7 +116,7 @@ func (set *CheckerSet) completeSignatures(log *history.Log, checks []outcome.Che
 		roles.NameCauses(causes, checks)
 	}
 	if rules.KnownLossUnnamed {
-		runchecks.UnnameKnownLoss(checks)
+		judge.UnnameKnownLoss(checks)
 	}
 	if !rules.UnnamedStalls {
 		runchecks.NameStalls(log, checks)

@@ -214,7 +214,7 @@ func (apacheHooks) adapt(set *CheckerSet) {
 // conclude tells the judge what is known of Apache's servers. The checkers were written for the built-in ones.
 func (apacheHooks) conclude(set *CheckerSet, log *history.Log, out *outcome.Outcome, run *judge.Run) {
 	out.Unchecked = slices.Clone(onapache.Unchecked)
-	onapache.SetAsideEmptyLogs(out)
+	judge.Unread(out, outcome.Unchecked{Name: apache.LogChecker, Reason: "the servers have logged nothing, so only their exits and acknowledgements were checked"})
 	onapache.NameSkippedReplies(log, out)
 	run.UnseenExpiry = func(f outcome.Finding) bool { return onapache.NeedsUnseenExpiry(log, f) }
 	broken := slices.ContainsFunc(out.Checks, func(c outcome.Check) bool {

@@ -169,7 +169,7 @@ func (set *CheckerSet) allowForKnobs() {
 	}
 	for _, list := range [][]checkers.Checker{set.own, set.service} {
 		for i, c := range list {
-			list[i] = checkers.Inconclusive(c, why)
+			list[i] = judge.Unsettled(c, why)
 		}
 	}
 	for i, c := range set.always {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
+	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -115,7 +116,7 @@ func (h *hunt) failInterrupted(c campaign.Config, s campaign.Summary) {
 	if heldBack() {
 		h.announce(line)
 	}
-	h.t.Fatal("zootest: " + line)
+	h.t.Fatal("zootest: " + line + "\n" + regression.LeftOut(s))
 }
 
 // heldBack reports whether the go command holds the test's output back, which it discards after Ctrl-C, and zoobreak test

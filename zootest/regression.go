@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/settings"
@@ -43,10 +44,10 @@ func (h *hunt) completeTest() {
 	}
 	t.Verbose, t.FaultsOff = h.settings.Verbose, h.faultsOffByFlag
 	t.Open = func(*campaign.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.scenario, h.pool, nil }
-	t.Request, t.ExactUnsigned = worker.Request{Scenario: h.scenario.Name, Fresh: true, History: true, Trace: true}, true
 	t.Repro, t.Hunt, t.Unmeasured = repro, h.huntWith, h.shrinkBudget() == 0
 	t.PlanFile = func(f campaign.Found, _ *campaign.Repro) string { return planFile(h.t.Name(), f) }
 	t.Neighbors = neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}
+	t.Neighbors.Exact, t.ExactUnsigned = neighbors.Exact{Scenario: h.scenario.Name, Fresh: true, History: true, Trace: true}, true
 	if testing.Short() {
 		t.Neighbors.Effort = neighbors.OfShortTest
 	}
@@ -86,6 +87,9 @@ func (h *hunt) runTest(ctx context.Context) {
 	h.tellPlans(r.Plans)
 	if config == nil {
 		h.concludeFromPlans(r.Plans)
+	}
+	if h.settings.Verbose {
+		h.t.Log(private.Of(h.pool).Lab.Activity().Purposes())
 	}
 	if r.Seeds == nil {
 		return

@@ -299,7 +299,7 @@ func cutShort(ctx context.Context, s campaign.Summary) string {
 	if ctx.Err() == nil {
 		return ""
 	}
-	return fmt.Sprintf("The hunt stopped after %d seeds, because the test's timeout is near.\n", s.Runs)
+	return fmt.Sprintf("The hunt stopped after %d seeds, because the test's timeout is near.\n%s", s.Runs, regression.LeftOut(s))
 }
 
 func noTime() string {

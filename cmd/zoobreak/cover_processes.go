@@ -62,16 +62,14 @@ func (f huntFlags) huntAndCover(ctx context.Context, cfg campaign.Config, announ
 	if !f.coversProcesses(cfg.Scenarios) {
 		return campaign.Hunt(ctx, cfg)
 	}
-	var mu sync.Mutex
-	var runs []worker.Request
-	private.Of(&cfg).Ran = func(q worker.Request) {
-		mu.Lock()
-		defer mu.Unlock()
-		runs = append(runs, worker.Request{Scenario: q.Scenario, Seed: q.Seed, Plan: q.Plan, Sample: true})
-	}
+	recorded := private.Of(cfg.Pool).Lab.RecordSeeds()
 	summary, found, err := campaign.Hunt(ctx, cfg)
 	if err != nil || ctx.Err() != nil || summary.Findings > 0 {
 		return summary, found, err
+	}
+	var runs []worker.Request
+	for _, t := range recorded() {
+		runs = append(runs, worker.Request{Scenario: t.Of.Name, Seed: t.Seed, Plan: t.Plan, Sample: true})
 	}
 	announce(fmt.Sprintf("repeating %s to measure their coverage", count(len(runs), "run")))
 	results, err := f.measure(ctx, cfg.Scenarios, runs)

@@ -131,7 +131,7 @@ func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 	var config func() (campaign.Config, error)
 	if t.set.Seeds != settings.NoSeeds || len(plans) == 0 && t.runsAtLeastOnce() {
 		config = func() (campaign.Config, error) { return t.configOfSeeds(args) }
-		private.Of(&t.sequence.Request).BeforeHunt = true
+		t.sequence.Neighbors.Exact.BeforeHunt = true
 	}
 	return cmp.Or(t.runSequence(ctx, plans, config), error(&t.result))
 }

@@ -25,6 +25,9 @@ func (t *frameworkTest) showSeeds(x *regression.Result) error {
 	for _, f := range x.Others {
 		r.printf("Also found, in seed %v: %s\n", f.Seed, f.Finding.Signature)
 	}
+	if x.Verbose {
+		defer r.printf("%s\n", private.Of(x.Seeds.Config.Pool).Lab.Activity().Purposes())
+	}
 	switch {
 	case r.Verdict != "":
 	case v.Status == verdict.Pass && r.skipsItself():

@@ -41,7 +41,7 @@ func (s *searchStatus) update(summary campaign.Summary) (estimate string) {
 	defer s.mu.Unlock()
 	s.seeds, s.findings = summary.Runs, summary.Findings
 	if c := s.config; c.For == 0 {
-		if a := private.Of(c.Pool).Activity(c.Pool); a.Runs > c.Pool.Size() {
+		if a := private.Of(c.Pool).Lab.Activity(); a.Runs > c.Pool.Size() {
 			s.estimate = progress.Estimate(s.seeds, c.Runs(), time.Since(a.FirstEnded), s.setting)
 		}
 	}
@@ -55,7 +55,7 @@ func (s *searchStatus) String() string {
 	if c.For == 0 {
 		seeds = fmt.Sprintf("%d of %d seeds", s.seeds, c.Runs())
 	}
-	a := private.Of(c.Pool).Activity(c.Pool)
+	a := private.Of(c.Pool).Lab.Activity()
 	lacksArchives := func(x *scenarios.Scenario) bool { return len(x.Commands()) > 0 && private.Of(x).LacksArchives(x) }
 	s.hasArchives = s.hasArchives || a.Runs > 0 || !slices.ContainsFunc(c.Scenarios, lacksArchives)
 	switch {
@@ -76,7 +76,7 @@ func (s *searchStatus) takeUnshared() string {
 	if s.toldUnshared || time.Since(s.began) < longWait {
 		return ""
 	}
-	why := private.Of(s.config.Pool).Activity(s.config.Pool).Unshared()
+	why := private.Of(s.config.Pool).Lab.Activity().Unshared()
 	s.toldUnshared = why != ""
 	return why
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // neighborOptions returns the options for one saved plan. They show progress until done is called.
@@ -59,8 +58,8 @@ func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayF
 	var standing regression.Test
 	_, _ = standing.AcceptStanding(campaign.Acceptances) // a broken file is no reason to refuse a replay
 	o.Accepted = append(standing.Patterns(), expectations([]*scenarios.Scenario{s.scenario})...)
-	q := worker.Request{Fresh: true, History: true, Trace: flags.trace || flags.out != "", Until: flags.until}
-	x, err := private.Of(r).Check(c.Context(), r, s.pool, q, o)
+	o.Exact = neighbors.Exact{Fresh: true, History: true, Trace: flags.trace || flags.out != "", Until: flags.until}
+	x, err := private.Of(r).Check(c.Context(), r, s.pool, o)
 	done()
 	if err != nil {
 		return x.Classified, nil, internal(err)

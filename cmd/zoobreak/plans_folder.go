@@ -139,7 +139,7 @@ func (f *plansFlags) scenarioFor(clients int) (*scenarios.Scenario, error) {
 // testOf returns the part of a test that runs saved plans.
 func (f *plansFlags) testOf(s *scenarios.Scenario) *regression.Test {
 	t := &regression.Test{
-		Scenario: s, Tolerated: expectations([]*scenarios.Scenario{s}), Open: f.open, Request: worker.Request{HistoryOfFailure: true},
+		Scenario: s, Tolerated: expectations([]*scenarios.Scenario{s}), Open: f.open,
 		Repro: func(found campaign.Found) *campaign.Repro { return found.Repro("") },
 	}
 	for _, pattern := range settingsOf(s).Accept {

@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
@@ -295,9 +296,13 @@ type summaryLine struct {
 	Type string `json:"type"`
 	campaign.Summary
 	Decision verdict.Verdict `json:"decision"`
+	// RunsByPurpose counts all requests of the workers, so it depends on their number. A merge has none.
+	RunsByPurpose map[string]int `json:"runs_by_purpose,omitempty"`
 }
 
-func lineOfSummary(s campaign.Summary) summaryLine { return summaryLine{"summary", s, s.Verdict()} }
+func lineOfSummary(s campaign.Summary) summaryLine {
+	return summaryLine{Type: "summary", Summary: s, Decision: s.Verdict()}
+}
 
 func told(found []campaign.Found) (all []campaign.Told) {
 	for _, f := range found {
@@ -307,8 +312,11 @@ func told(found []campaign.Found) (all []campaign.Told) {
 }
 
 func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, interrupted bool) {
+	activity := private.Of(p.config.Pool).Lab.Activity()
 	if p.json {
-		printJSON(p.c, lineOfSummary(s))
+		line := lineOfSummary(s)
+		line.RunsByPurpose = activity.ByPurpose
+		printJSON(p.c, line)
 		return
 	}
 	p.clearProgress()
@@ -321,6 +329,7 @@ func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, i
 	}
 	if p.verbose {
 		printAccount(p.out, p.speed(s, time.Duration(s.WallNS)), s, found)
+		fmt.Fprintln(p.out, activity.Purposes())
 		printCode(p.out, s.Code, math.MaxInt)
 		printFindings(p.out, own, taught)
 		return

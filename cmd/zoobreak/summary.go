@@ -145,6 +145,7 @@ func printGaps(w io.Writer, s campaign.Summary) {
 	}
 	if s.Missing > 0 {
 		printable.Fprintf(w, "incomplete: %d runs have no result\n", s.Missing)
+		fmt.Fprint(w, regression.LeftOut(s))
 	}
 	for _, sweep := range s.Sweeps {
 		printable.Fprintf(w, "crash sweep of %s: %s\n", sweep.Scenario, sweep)

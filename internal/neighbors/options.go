@@ -16,10 +16,20 @@ const (
 	Always                // any plan: it is a regression test
 )
 
+// Exact says how a saved plan itself is run. Its run keeps its history if it fails.
+type Exact struct {
+	Scenario       string // the name that workers know; empty for that in the plan
+	Fresh          bool   // it does not start from a snapshot
+	History, Trace bool   // it keeps these, even if it passes
+	Until          uint64 // if set, it ends after this event, and gets no neighbors
+	BeforeHunt     bool   // a hunt will follow on the same worker, whose audits then cover this run too
+}
+
 // Options are what a command or a test chooses when it keeps a plan, or runs a saved one.
 type Options struct {
 	Scenario *scenarios.Scenario // may be nil
 	Accepted []string            // patterns of the findings that fail nothing
+	Exact    Exact
 	When     When
 	Effort   Effort
 	Budget   *effort.Budget // for measuring; may be nil

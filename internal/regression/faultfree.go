@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
-	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // An existing test that fails without any fault is broken, or lacks something in the simulator. It would fail every plan, so
@@ -38,9 +38,7 @@ func (r *Result) failsWithoutFaults(f campaign.Found, pool *worker.Pool) bool {
 
 // failureWithoutFaults returns nil if the run passes, or cannot be made.
 func (t *Test) failureWithoutFaults(s *scenarios.Scenario, seed uint64, pool *worker.Pool) *campaign.Found {
-	plan := s.Draw(seed)
-	plan.Faults, plan.Lasting = []fault.Clause{}, nil
-	o, err := pool.Run(worker.Request{Scenario: s.Name, Plan: plan.Compact(), History: true})
+	plan, o, err := private.Of(&campaign.Config{}).Baseline(pool, s, seed)
 	if err != nil || o.Verdict != outcome.Fail {
 		return nil
 	}

@@ -131,6 +131,15 @@ func Extent(s campaign.Summary) string {
 	return fmt.Sprintf("%d seeds (%s)", s.Runs, Runs(s.Runs+s.FurtherRuns))
 }
 
+// LeftOut returns the line that names the seeds which a hunt has left out, or "".
+func LeftOut(s campaign.Summary) string {
+	var ranges []string
+	for _, r := range s.LeftOut {
+		ranges = append(ranges, fmt.Sprintf("%d..%d", r.From, r.To))
+	}
+	return strings.Join(append(listLine("Seeds left out", ranges), ""), "\n")
+}
+
 // listLine returns no line for an empty list.
 func listLine(label string, items []string) []string {
 	if len(items) == 0 {

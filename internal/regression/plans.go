@@ -49,12 +49,10 @@ func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when
 	if p.Repro.Signature == "" && t.ExactUnsigned {
 		when = min(when, neighbors.IfSaved)
 	}
-	q, s := t.Request, p.Found.Scenario
-	q.History = q.History || p.Repro.Inputs != nil
-	if private.Of(&q).BeforeHunt && s.Clients != t.Scenario.Clients { // the plan has a worker of its own
-		private.Of(&q).BeforeHunt = false
-	}
-	c, err := private.Of(p.Repro).Check(ctx, p.Repro, p.Pool, q, t.neighborOptions(p.Found, filepath.Base(file)+" passes", when))
+	s, o := p.Found.Scenario, t.neighborOptions(p.Found, filepath.Base(file)+" passes", when)
+	o.Exact.History = o.Exact.History || p.Repro.Inputs != nil
+	o.Exact.BeforeHunt = o.Exact.BeforeHunt && s.Clients == t.Scenario.Clients // otherwise the plan has a worker of its own
+	c, err := private.Of(p.Repro).Check(ctx, p.Repro, p.Pool, o)
 	if err != nil {
 		p.Err, p.Says = err, file+": "+err.Error()
 		return p

@@ -30,8 +30,7 @@ type Test struct {
 	Verbose   bool // results have all their details, and notes are shown
 
 	// Open returns the scenario and the workers for a saved plan, or why the test cannot run it.
-	Open    func(*campaign.Repro) (*scenarios.Scenario, *worker.Pool, error)
-	Request worker.Request // says what to keep of its run
+	Open func(*campaign.Repro) (*scenarios.Scenario, *worker.Pool, error)
 	// Neighbors is completed for each plan. Its When is an upper limit.
 	Neighbors     neighbors.Options
 	ExactUnsigned bool // a plan that does not say what it showed gets no neighbors

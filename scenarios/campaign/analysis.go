@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -13,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/causality"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -46,7 +48,7 @@ func (s *Subject) Analyse() (*reports.Analysis, error) {
 	for i := range s.Plan.Faults {
 		a.Windows = append(a.Windows, s.window(i))
 	}
-	if !s.Scenario.HasGuests() && 2*a.Alone.Shown < a.Alone.Of {
+	if !trial.ProfileOf(s.Scenario).Guests && 2*a.Alone.Shown < a.Alone.Of {
 		a.Turn = s.turn(a.Alone)
 	}
 	if s.Around != nil {
@@ -65,7 +67,7 @@ func (s *Subject) Analyse() (*reports.Analysis, error) {
 func (s *Subject) fresh() (reports.Share, error) {
 	share := reports.Share{Of: repeats}
 	for range repeats {
-		out, err := s.Pool.RunFresh(worker.Request{Scenario: s.Plan.Scenario, Plan: s.Plan.JSON()})
+		out, err := s.outcome(s.Plan, true)
 		if err != nil {
 			return share, fmt.Errorf("confirming: %w", err)
 		}
@@ -101,9 +103,15 @@ func (s *Subject) shows(p *scenarios.Plan) bool {
 	return found
 }
 
+func (s *Subject) outcome(p *scenarios.Plan, fresh bool) (*outcome.Outcome, error) {
+	t := trial.Profile{Name: p.Scenario}.Trial(trial.Direct, p, 0)
+	t.Fresh = fresh
+	return runnerOf(context.Background(), s.Pool).Outcome(t)
+}
+
 // run returns what a plan comes to; nothing is found where that cannot be told.
 func (s *Subject) run(p *scenarios.Plan) *outcome.Outcome {
-	out, err := s.Pool.Run(worker.Request{Scenario: p.Scenario, Plan: p.JSON()})
+	out, err := s.outcome(p, false)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.runs++

@@ -1,17 +1,11 @@
 package campaign
 
 import (
-	"context"
-	"errors"
+	"math"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
-	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
-
-// realProcesses reports whether the scenario has guests, and all of them are real processes.
-func realProcesses(s *scenarios.Scenario) bool { return s.HasGuests() && !s.HasInProcessGuests() }
 
 // processReplays confirm a finding of real processes that has no earlier run to compare with, provided that both show it.
 // Their runs are deterministic, so more would only repeat the same digest.
@@ -28,6 +22,25 @@ const (
 	mostReplays = 20
 )
 
+// allowance is how many runs a finding is worth, which depends on what they cost.
+type allowance struct {
+	extraShare     int // divides Config.Extra
+	secondaryShare int // divides the shrinking of a finding that is not reported first; the rest is enough to remove most faults
+
+	samples  int // first runs of seeds that are replayed, to tell its variants apart
+	shrinks  int // of the most novel samples
+	accepted int // unnamed failures of an acceptance that are replayed; every pass pays for them
+	// workWithSites is that of the longest sample that is replayed with call sites, which make a Go run ten times as slow.
+	workWithSites uint64
+}
+
+func (f *Found) allowance() allowance {
+	if f.profile().Costly {
+		return allowance{extraShare: 3, secondaryShare: 10, samples: 5, shrinks: 2, accepted: 3, workWithSites: math.MaxUint64}
+	}
+	return allowance{extraShare: 1, secondaryShare: 1, samples: 20, shrinks: 4, accepted: 8, workWithSites: 3000}
+}
+
 // countWork counts a run of the search. After a finding, the budget pays for it, unless the hunt would go on anyway.
 func (h *hunt) countWork(o *outcome.Outcome) {
 	h.work += effort.Of(o)
@@ -39,7 +52,7 @@ func (h *hunt) countWork(o *outcome.Outcome) {
 // budgetFor returns the budget of a new finding, or nil if only numbers of runs limit its triage.
 func (h *hunt) budgetFor(f Found) *effort.Budget {
 	switch {
-	case !h.ShrinkByCost || !f.Scenario.HasGuests(): // without guests, a run takes milliseconds
+	case !h.ShrinkByCost || !f.profile().Guests: // without guests, a run takes milliseconds
 		return nil
 	case h.KeepGoing || !h.unexpected(f) || h.looksPast(f.Finding): // each is wanted, and shrinks alike in any shard
 		return effort.After(1, effort.Of(f.Outcome))
@@ -52,23 +65,8 @@ func (h *hunt) budgetFor(f Found) *effort.Budget {
 // looksForWorse reports whether the hunt goes on after a finding, to find a more informative one. A budget is not spent on
 // that after a bug, which must be fixed in any case.
 func (h *hunt) looksForWorse(f Found) bool {
-	extra := h.Extra
-	if expensive(f.Scenario, f.Plan) {
-		extra /= 3
-	}
-	if weight(f.Finding) == 0 || h.summary.Runs-h.firstRun[f.Finding.Signature] >= extra {
+	if weight(f.Finding) == 0 || h.summary.Runs-h.firstRun[f.Finding.Signature] >= h.Extra/f.allowance().extraShare {
 		return false
 	}
 	return h.budget == nil || f.Finding.Class != outcome.Bug && h.budget.Allows(effort.Searching)
-}
-
-// interrupted reports whether the runs of the scenario that end now cannot be trusted: the signal that has canceled ctx
-// may have reached their processes too.
-func interrupted(ctx context.Context, s *scenarios.Scenario) bool {
-	return errors.Is(ctx.Err(), context.Canceled) && realProcesses(s)
-}
-
-// stopped reports whether the pool ended a run for a reason that has nothing to do with the run.
-func stopped(err error) bool {
-	return errors.Is(err, worker.ErrDeadline) || errors.Is(err, worker.ErrInterrupted)
 }

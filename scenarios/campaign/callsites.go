@@ -1,7 +1,6 @@
 package campaign
 
 import (
-	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -9,8 +8,8 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // siteReplays bounds the replays that look for call sites. On the stock Go runtime one may not show the finding.
@@ -18,51 +17,35 @@ const siteReplays = 3
 
 // findCallSites replaces the run by a replay that has call sites, unless it has them. The finding is replaced too, so that sites
 // and steps come from one run.
-func (f *Found) findCallSites(pool *worker.Pool, replays *replayMemo) {
-	if f.Outcome == nil || f.Outcome.History == nil || f.Unconfirmed() || costly(f.Finding) {
+func (f *Found) findCallSites(r *lab.Runner) {
+	defer f.confirmDefect()
+	if f.Outcome.History == nil || f.Unconfirmed() || costly(f.Finding) {
 		return
 	}
 	a := f.Outcome.History.Annotations
-	q := worker.Request{Scenario: f.Scenario.Name, Plan: f.Plan.JSON(), History: true, Trace: len(f.Outcome.Records) > 0}
+	t := f.profile().Trial(trial.Sites, f.Plan, trial.History|trial.Trace.If(len(f.Outcome.Records) > 0))
 	switch {
 	case a != nil && a.HasSites:
-	case f.Scenario.HasInProcessGuests():
-		f.findSitesOfGo(pool, q)
+	case t.Of.InProcess:
+		f.findSitesOfGo(r, t)
 	case a != nil && a.Readable:
-		f.findSitesOfProcesses(pool, replays, q)
+		f.findSitesOfProcesses(r, t)
 	case a != nil && len(a.Requests) > 0:
 		f.noteOnce("Steps name no lines, because zoobreak reads the stacks of only Java and Python in a real process.")
 	}
 	f.noteSites()
 }
 
-// withCallSites lets the first replay of a finding read the stacks of real processes too, which saves a replay. It counts only if
-// it repeats the earlier run of its plan, in which nothing was read. Otherwise an ordinary one follows.
-func (t Triager) withCallSites(s *scenarios.Scenario, earlier *outcome.Outcome, run runFunc) runFunc {
-	if earlier == nil || s.HasInProcessGuests() || !hasReadableProcesses(t.seen) {
-		return run
-	}
-	return func(q worker.Request) (*outcome.Outcome, error) {
-		reading := q
-		reading.ProcessSites = true
-		out, err := run(reading)
-		if errors.Is(err, worker.ErrInterrupted) || err == nil && isSameRun(out, earlier) {
-			return out, err
-		}
-		return run(q)
-	}
-}
-
 func hasReadableProcesses(o *outcome.Outcome) bool {
 	return o != nil && o.History != nil && o.History.Annotations != nil && o.History.Annotations.Readable
 }
 
-func isSameRun(a, b *outcome.Outcome) bool { return a.Digest == b.Digest && worker.Agree(a, b) }
+func isSameRun(a, b *outcome.Outcome) bool { return a.Digest == b.Digest && lab.Agree(a, b) }
 
-func (f *Found) findSitesOfGo(pool *worker.Pool, q worker.Request) {
-	q.CallSites = true
+func (f *Found) findSitesOfGo(r *lab.Runner, t trial.Trial) {
+	t.Keep |= trial.CallSites
 	for range siteReplays {
-		out, err := pool.RunFresh(q)
+		out, err := r.Outcome(t)
 		if err != nil || out.History == nil {
 			return
 		}
@@ -74,9 +57,9 @@ func (f *Found) findSitesOfGo(pool *worker.Pool, q worker.Request) {
 }
 
 // findSitesOfProcesses takes the replay only if it is the same run, so reading the processes cannot change a verdict.
-func (f *Found) findSitesOfProcesses(pool *worker.Pool, replays *replayMemo, q worker.Request) {
-	q.ProcessSites = true
-	out, err := replays.once(pool.RunFresh)(q)
+func (f *Found) findSitesOfProcesses(r *lab.Runner, t trial.Trial) {
+	t.Keep |= trial.ProcessSites
+	out, err := r.Outcome(t)
 	if err != nil || out.History == nil {
 		f.noteOnce("Steps name no lines, because the replay that reads the stacks did not finish.")
 		return

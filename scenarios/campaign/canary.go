@@ -2,16 +2,14 @@ package campaign
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // Canary is what became of a bug that was planted to see whether anybody notices.
@@ -38,40 +36,23 @@ func (c *Canary) String() string {
 	return fmt.Sprintf("%s, planted in %s, violated %s", c.Bug, c.Scenario, c.Rule)
 }
 
-// lookAndPlant runs the seeds or the strategy, and the canary. A hunt for a time begins with the canary, because it leaves no time.
-func (h *hunt) lookAndPlant(ctx context.Context, start time.Time) (err error) {
-	plantsLast := private.Of(&h.Config).CanaryForPass && h.For == 0
-	if !plantsLast {
-		h.summary.Canary, err = h.plant(ctx)
-	}
-	if err != nil {
-		return err
-	}
-	look := h.search
-	if h.Strategy != "" {
-		look = h.explore
-	}
-	err = cmp.Or(look(ctx, start), h.setup)
-	if plantsLast && err == nil && !h.stuck() && !slices.ContainsFunc(h.seen, h.unexpected) {
-		h.summary.Canary, err = h.plantLast(ctx)
+// plantsLast is false in a hunt for a time, which leaves no time.
+func (h *hunt) plantsLast() bool { return private.Of(&h.Config).CanaryForPass && h.For == 0 }
+
+func (h *hunt) plantLast() (err error) {
+	if h.plantsLast() && !h.stuck() && !slices.ContainsFunc(h.seen, h.unexpected) {
+		h.summary.Canary, err = h.plant()
 	}
 	return err
 }
 
-// plantLast goes on after the deadline of ctx, because a test that is short of time still passes. The pool has a later one.
-func (h *hunt) plantLast(ctx context.Context) (*Canary, error) {
-	if errors.Is(ctx.Err(), context.DeadlineExceeded) && h.summary.Runs > 0 {
-		ctx = context.WithoutCancel(ctx)
-	}
-	c, err := h.plant(ctx)
-	if errors.Is(err, worker.ErrDeadline) {
-		return &Canary{Skipped: "the time was over first"}, nil
-	}
-	return c, err
+// whySkipped words the halts for a canary.
+var whySkipped = map[trial.Halt]string{
+	trial.Interrupted: "the hunt was interrupted first", trial.Overtime: "the time was over first", trial.Overdue: "the time was over first",
 }
 
 // plant hunts the canary of the first scenario whose service has one, in runs of its own, with the first seeds.
-func (h *hunt) plant(ctx context.Context) (*Canary, error) {
+func (h *hunt) plant() (*Canary, error) {
 	i := slices.IndexFunc(h.Scenarios, func(s *scenarios.Scenario) bool { return s.Canary() != "" })
 	switch {
 	case h.Canary == 0 || h.Wanted != "":
@@ -81,21 +62,15 @@ func (h *hunt) plant(ctx context.Context) (*Canary, error) {
 	case i < 0:
 		return &Canary{Skipped: "no service of these scenarios names a bug that shows in every run"}, nil
 	}
-	s := h.Scenarios[i]
-	c := &Canary{Bug: s.Canary(), Scenario: s.Name}
+	of := h.profiles[i]
+	c := &Canary{Bug: of.Scenario.Canary(), Scenario: of.Name}
 	for c.Runs < h.Canary && c.Rule == "" {
-		if ctx.Err() != nil {
-			return &Canary{Skipped: "the hunt was interrupted first"}, nil
-		}
-		with, without, err := h.pair(s, c.Bug, h.From+uint64(c.Runs))
-		var refused *worker.RefusedError
-		switch {
-		case errors.As(err, &refused) && s.Test != nil && without != nil:
+		with, without, err := h.pair(of, c.Bug, h.From+uint64(c.Runs))
+		switch why, halted := whySkipped[trial.HaltOf(err)]; {
+		case halted:
+			return &Canary{Skipped: why}, nil
+		case errors.As(err, new(*trial.RefusedError)) && of.OfTest && without != nil:
 			return &Canary{Skipped: "only the test knows which bugs its service has"}, nil
-		case errors.Is(err, worker.ErrInterrupted) || interrupted(ctx, s):
-			return &Canary{Skipped: "the hunt was interrupted first"}, nil
-		case h.outOfTime(err):
-			return &Canary{Skipped: "the time was over first"}, nil
 		case err != nil:
 			return nil, err
 		case with == nil:
@@ -108,20 +83,21 @@ func (h *hunt) plant(ctx context.Context) (*Canary, error) {
 
 // pair runs the plan of a seed without any bug, and with this one, unless time stands still already: each run would cost
 // seconds, and the hunt itself ends at the first.
-func (h *hunt) pair(s *scenarios.Scenario, bug string, seed uint64) (with, without *outcome.Outcome, err error) {
-	p, err := h.draw(s, scenarios.Seed{Root: seed})
+func (h *hunt) pair(of trial.Profile, bug string, seed uint64) (with, without *outcome.Outcome, err error) {
+	p, err := h.draw(of, scenarios.Seed{Root: seed})
 	if err != nil {
 		return nil, nil, err
 	}
 	p.Bugs = nil // a scenario may be about one
-	without, err = h.Pool.Run(worker.Request{Scenario: s.Name, Plan: p.JSON()})
+	without, err = h.runner.Outcome(of.Trial(trial.Canary, p, 0))
 	if err != nil || slices.ContainsFunc(without.Findings(), costly) {
 		return nil, without, err
 	}
 	p.Bugs = []string{bug}
 	// An undecided run may be its snapshot's fault, which no audit has looked for yet. It must not hide the canary.
-	fresh := realProcesses(s) && without.Verdict == outcome.Unknown
-	with, err = h.Pool.Run(worker.Request{Scenario: s.Name, Plan: p.JSON(), Fresh: fresh})
+	t := of.Trial(trial.Canary, p, 0)
+	t.Fresh = without.Verdict == outcome.Unknown
+	with, err = h.runner.Outcome(t)
 	return with, without, err
 }
 

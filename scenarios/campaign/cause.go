@@ -1,6 +1,7 @@
 package campaign
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -8,6 +9,9 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -15,39 +19,35 @@ import (
 // FindCause runs variants of the plan for what the timeline needs and one run cannot give: which lines of output are due to
 // the faults, whether a lost request is the cause, and what happened before a panic that ended the worker. A report is complete
 // without any of them, so a run that fails only leaves its part out.
-func (f *Found) FindCause(pool *worker.Pool) { f.findCause(pool, nil) }
+func (f *Found) FindCause(pool *worker.Pool) { f.explain(runnerOf(context.Background(), pool)) }
 
-func (f *Found) findCause(pool *worker.Pool, replays *replayMemo) {
-	f.findCallSites(pool, replays)
-	f.confirmDefect()
-	if f.Outcome != nil && f.Outcome.History == nil && len(f.Finding.Stack) > 0 {
-		f.recoverHistory(pool)
-	}
-	if f.Outcome != nil && f.Outcome.History != nil {
-		if replays == nil { // both may need the run without faults
-			replays = &replayMemo{}
+// explanations complete a finding, in this order. Each makes the runs that it needs.
+var explanations = []func(*Found, *lab.Runner){
+	(*Found).findCallSites, (*Found).recoverHistory, (*Found).compareOutput, (*Found).confirmCause, (*Found).confirmLostReply, (*Found).compareSessions,
+}
+
+func (f *Found) explain(r *lab.Runner) {
+	for _, step := range explanations {
+		if f.Outcome != nil {
+			step(f, r)
 		}
-		f.compareOutput(pool, replays)
-		f.confirmCause(pool, replays)
-		f.confirmLostReply(pool, replays)
-		f.compareSessions(pool, replays)
 	}
 }
 
 // compareEarly makes the run without faults for a finding that will not be shrunk, while the workers still have the snapshot
-// of its root. Triage finds that run among the replays. A hunt with a deadline keeps its time for the search.
+// of its root. The runner keeps that for triage. A hunt with a deadline keeps its time for the search.
 func (h *hunt) compareEarly(seen Found) {
-	if !h.limited && realProcesses(seen.Scenario) && seen.Plan != nil && seen.Outcome.History != nil && !costly(seen.Finding) && h.triager(seen).Runs == 0 {
-		seen.compareOutput(h.Pool, &h.replays)
+	if !h.limited && seen.Plan != nil && seen.Outcome.History != nil && !costly(seen.Finding) && h.triager(seen).Runs == 0 {
+		seen.compareOutput(h.runner)
 	}
 }
 
-func (f *Found) compareOutput(pool *worker.Pool, replays *replayMemo) {
-	printed := slices.ContainsFunc(f.Outcome.History.Ops, func(op history.Op) bool { return op.Kind == history.Note })
-	if !printed || len(f.Plan.Faults)+len(f.Plan.Lasting) == 0 {
+func (f *Found) compareOutput(r *lab.Runner) {
+	isOutput := func(op history.Op) bool { return op.Kind == history.Note }
+	if f.Outcome.History == nil || !hasFaults(f.Plan) || !slices.ContainsFunc(f.Outcome.History.Ops, isOutput) {
 		return
 	}
-	if out := f.runWith([]fault.Clause{}, nil, pool, replays); out != nil {
+	if out := f.runInstead(r, trial.WithoutFaults(f.Plan)); out != nil {
 		f.OnlyWithFaults = reports.OnlyWithFaults(f.Outcome.History, out.History)
 	}
 }
@@ -56,8 +56,8 @@ func (f *Found) compareOutput(pool *worker.Pool, replays *replayMemo) {
 const maxSuspectedFaults = 3
 
 // confirmCause runs the plan without the fault that lost the likeliest cause of the finding.
-func (f *Found) confirmCause(pool *worker.Pool, replays *replayMemo) {
-	if !f.Scenario.HasGuests() || len(f.Plan.Faults) == 0 || len(f.Plan.Faults) > maxSuspectedFaults {
+func (f *Found) confirmCause(r *lab.Runner) {
+	if f.Outcome.History == nil || !f.profile().Guests || len(f.Plan.Faults) == 0 || len(f.Plan.Faults) > maxSuspectedFaults {
 		return
 	}
 	report := reports.Finding{Outcome: f.Outcome, Finding: f.Finding}
@@ -67,11 +67,12 @@ func (f *Found) confirmCause(pool *worker.Pool, replays *replayMemo) {
 		return
 	}
 	suspect := *f.Outcome.History.Facts[i].Fault
-	others := slices.DeleteFunc(slices.Clone(f.Plan.Faults), func(c fault.Clause) bool { return *c.Record() == suspect })
-	if len(others) == len(f.Plan.Faults) {
+	others := *f.Plan
+	others.Faults = slices.DeleteFunc(slices.Clone(others.Faults), func(c fault.Clause) bool { return *c.Record() == suspect })
+	if len(others.Faults) == len(f.Plan.Faults) {
 		return
 	}
-	out := f.runWith(others, f.Plan.Lasting, pool, replays)
+	out := f.runInstead(r, &others)
 	if out == nil || out.Verdict == outcome.Unknown {
 		return
 	}
@@ -80,28 +81,31 @@ func (f *Found) confirmCause(pool *worker.Pool, replays *replayMemo) {
 	}
 }
 
-// runWith runs the plan with other faults. It returns nil if that leaves no history.
-func (f *Found) runWith(faults, lasting []fault.Clause, pool *worker.Pool, replays *replayMemo) *outcome.Outcome {
-	variant := *f.Plan
-	variant.Faults, variant.Lasting = faults, lasting
-	run := pool.RunFresh
-	if realProcesses(f.Scenario) { // they keep no state in a worker, and may have a snapshot there
-		run = pool.Run
+// runInstead runs a variant of the plan. It returns nil if that, or the finding itself, has no history.
+func (f *Found) runInstead(r *lab.Runner, variant *scenarios.Plan) *outcome.Outcome {
+	if f.Outcome.History == nil {
+		return nil
 	}
-	out, err := replays.once(run)(worker.Request{Scenario: f.Scenario.Name, Plan: variant.JSON(), History: true})
+	out, err := r.Outcome(f.profile().Trial(trial.Explain, variant, trial.History))
 	if err != nil || out.History == nil {
 		return nil
 	}
 	return out
 }
 
-// recoverHistory finds the last event that the worker survives, by bisection, and takes the history up to there.
-func (f *Found) recoverHistory(pool *worker.Pool) {
+// recoverHistory is for a panic that has ended the worker. It finds the last event that the worker survives, by bisection, and
+// takes the history up to there.
+func (f *Found) recoverHistory(r *lab.Runner) {
+	if f.Outcome.History != nil || len(f.Finding.Stack) == 0 {
+		return
+	}
+	t := f.profile().Trial(trial.Inspect, f.Plan, trial.History)
 	const first, growth = 512, 4
 	var before *history.Log
 	survived, crashed := uint64(0), uint64(0)
 	for until := uint64(first); until > survived; {
-		out, err := pool.RunFresh(worker.Request{Scenario: f.Scenario.Name, Plan: f.Plan.JSON(), History: true, Until: until})
+		t.Fresh, t.Until = true, until
+		out, err := r.Outcome(t)
 		switch {
 		case err != nil || out.History != nil && (out.History.End == nil || !out.History.End.Stopped): // the crash does not repeat
 			return
@@ -120,6 +124,7 @@ func (f *Found) recoverHistory(pool *worker.Pool) {
 	// With this end, checking the history again gives the finding's signature.
 	shape := strings.TrimPrefix(f.Finding.Signature, f.Finding.Rule+": ")
 	before.End.Stopped, before.End.Abort = false, &history.Abort{Kind: history.AbortKind(f.Finding.Rule), Message: shape}
-	f.Outcome.History = before
+	recovered := *f.Outcome
+	recovered.History, f.Outcome = before, &recovered
 	f.Notes = append(f.Notes, "The timeline ends one event before the panic, which ended the whole process.")
 }

@@ -73,7 +73,7 @@ func (g *regression) tryRescaled(x Replayed) (Replayed, error) {
 	if p == nil || !passes || g.record == nil && p.GuestServers {
 		return x, nil
 	}
-	out, err := g.show(g.runExact, p)
+	out, err := g.show(p, false)
 	if err != nil || !g.showsFailure(out) {
 		return x, err
 	}

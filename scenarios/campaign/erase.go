@@ -1,35 +1,36 @@
 package campaign
 
 import (
-	"context"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // checkAbleToFail warns of each ready workload that passes, but would also pass if its servers lost everything. It takes one short run for each.
-func (h *hunt) checkAbleToFail(ctx context.Context) error {
+func (h *hunt) checkAbleToFail() error {
 	if h.summary.Findings > 0 || h.summary.Examined[opname.Acknowledged]+h.summary.Examined[opname.Isolation] == 0 || h.summary.Verdict().Status != verdict.Pass {
 		return nil
 	}
-	for _, s := range h.Scenarios {
-		if ctx.Err() != nil || s.System != nil && s.System.Workload == nil || s.Test == nil && !s.HasGuests() {
+	for _, of := range h.profiles {
+		s := of.Scenario
+		if s.System != nil && s.System.Workload == nil || !of.OfTest && !of.Guests {
 			continue
 		}
 		h.beginStep("checking that the test can show a loss")
-		p, err := h.draw(s, scenarios.Seed{Root: h.From})
+		p, err := h.draw(of, scenarios.Seed{Root: h.From})
 		if err != nil {
 			return err
 		}
-		p.Faults, p.Lasting, p.Duration = p.Faults[:0], nil, min(p.Duration, clock.Span(time.Second))
+		p = trial.WithoutFaults(p)
+		p.Duration = min(p.Duration, clock.Span(time.Second))
 		if s.System != nil { // the control run makes its own writes
 			p.Ops = p.Ops[:0]
 		}
-		warnings, err := h.Pool.TryToLoseData(worker.Request{Scenario: s.Name, Plan: p.Compact()})
+		warnings, err := h.runner.TryToLoseData(of.Trial(trial.Erase, p, 0))
 		if err != nil {
 			return err
 		}

@@ -1,17 +1,15 @@
 package campaign
 
 import (
-	"context"
 	"math"
 	"slices"
-	"time"
 
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/search"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // apart is how far the seeds of two shards are from each other: each explores for itself, from other plans.
@@ -20,7 +18,7 @@ const apart = 1_000_000
 // explore runs what the strategy asks for. Its tries have numbers in the place of seeds, because each depends on the earlier
 // ones; of several shards each has every Of-th number. A try takes the place of a seed's first run, and has that seed's further
 // runs. Each scenario goes through the seeds by itself, so that it misses the turn of no pattern.
-func (h *hunt) explore(ctx context.Context, start time.Time) error {
+func (h *hunt) explore() error {
 	first, step := h.From+max(h.Shard.Index, 1)-1, max(h.Shard.Of, 1)
 	aimed := h.withAimedDraws()
 	strategy, err := search.New(h.Strategy, aimed, h.From+max(h.Shard.Index, 1)*apart-apart)
@@ -34,31 +32,31 @@ func (h *hunt) explore(ctx context.Context, start time.Time) error {
 	var tries uint64
 	triesOf := make([]uint64, len(aimed))
 	prepare := func(j *job) {
-		i := slices.Index(aimed, j.scenario)
-		j.scenario, j.seed.Root, j.request.Seed.Root = h.Scenarios[i], first+tries*step, first+triesOf[i]*step
+		i := slices.Index(aimed, j.try.Scenario)
+		j.first.Of, j.seed.Root, j.first.Seed.Root = h.profiles[i], first+tries*step, first+triesOf[i]*step
 		tries, triesOf[i] = tries+1, triesOf[i]+1
-		h.adapt(j.scenario, j.try)
+		h.adapt(j.first.Of, j.try)
 	}
-	w := h.workOf(strategy, most, prepare, func(j job, r seedResult) bool {
-		h.take(j, r)
+	w := h.workOf(strategy, most, prepare, func(j job, r seedResult) (bool, error) {
+		enough, err := h.take(j, r)
 		h.summary.noteSweep(j.try.Progress)
 		usedUp := h.For == 0 && (j.seed.Root-first)/step+1 >= planned
-		return h.enough() || usedUp && !(h.FinishSweep && h.summary.sweeping())
+		return enough || usedUp && !(h.FinishSweep && h.summary.sweeping()), err
 	})
-	w.workers, w.run = h.Pool.Size(), h.runner.run
-	return h.execute(ctx, start, w)
+	w.run = h.seeds.run
+	return h.execute(w)
 }
 
 // withAimedDraws returns copies of the scenarios, from which a strategy draws the plans that the seeds of a hunt begin with.
 func (h *hunt) withAimedDraws() (all []*scenarios.Scenario) {
-	for _, s := range h.Scenarios {
-		aimed := *s
-		if s.HasGuests() && s.Test == nil {
+	for _, of := range h.profiles {
+		aimed := *of.Scenario
+		if of.Guests && !of.OfTest {
 			private.Of(&aimed).FirstPlan = func(seed uint64) *scenarios.Plan {
-				if p, err := h.runner.firstPlan(s, worker.Request{Scenario: s.Name, Seed: scenarios.Seed{Root: seed}}); err == nil {
+				if p, err := h.seeds.firstPlan(of, scenarios.Seed{Root: seed}); err == nil {
 					return p
 				}
-				return s.Draw(seed) // its run meets the error again
+				return of.Scenario.Draw(seed) // its run meets the error again
 			}
 		}
 		all = append(all, &aimed)
@@ -67,16 +65,15 @@ func (h *hunt) withAimedDraws() (all []*scenarios.Scenario) {
 }
 
 // adapt gives the plan of a try the hunt's order of goroutines, and aims the faults that the strategy has added.
-func (h *hunt) adapt(s *scenarios.Scenario, t search.Try) {
-	if s.HasInProcessGuests() {
-		t.Plan.Schedule = h.Schedule
-	}
+func (h *hunt) adapt(of trial.Profile, t search.Try) {
+	s := of.Scenario
+	trial.Schedule(s, t.Plan, h.Schedule)
 	if t.Sweep { // it has counted its crash points itself
 		return
 	}
 	var seen patterns.Observation
 	if private.Of(s).OutlineOf(s, t.Plan).AtTriggers {
-		root, _ := h.runner.observe(s, worker.Request{}, planner.RootOf(h.From, false)) // the try's run meets an error again
+		root, _ := h.seeds.observe(trial.Trial{Of: of}, planner.RootOf(h.From, false)) // the try's run meets an error again
 		seen = root.Observation
 	}
 	private.Of(s).Aim(s, t.Plan, &seen)

@@ -3,10 +3,11 @@ package campaign
 import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // RecordOf returns what a hunt keeps of the run of a seed.
 func RecordOf(s *scenarios.Scenario, seed uint64, out *outcome.Outcome) Run {
-	return recordOf(job{scenario: s, seed: scenarios.Seed{Root: seed}}, worker.Answer{Outcome: out})
+	return recordOf(job{first: trial.Trial{Of: trial.ProfileOf(s)}, seed: scenarios.Seed{Root: seed}}, worker.Answer{Outcome: out})
 }

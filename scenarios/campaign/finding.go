@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // Found is a finding on its way from a run to a report. Every command and zootest take it through the same stages:
@@ -48,7 +49,8 @@ type Found struct {
 
 	OnlyWithFaults []uint64 // see reports.Finding
 
-	clues *clues.Run // of the run that showed it; may be nil
+	of    trial.Profile // see profile
+	clues *clues.Run    // of the run that showed it; may be nil
 
 	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
 	saving
@@ -71,6 +73,16 @@ type saveOptions struct {
 func Seen(s *scenarios.Scenario, p *scenarios.Plan, out *outcome.Outcome, f outcome.Finding) Found {
 	return Found{Scenario: s, Finding: f, Original: p, Plan: p, Outcome: out}
 }
+
+// profile returns that of the scenario. A hunt or a triage has computed it, unless the caller has made the finding.
+func (f *Found) profile() trial.Profile {
+	if f.of.Scenario != f.Scenario {
+		return trial.ProfileOf(f.Scenario).With(f.Plan)
+	}
+	return f.of.With(f.Plan)
+}
+
+func (f *Found) rank() int { return rank(f.Finding, f.profile().Processes) }
 
 // costly reports whether time stood still in the run that shows the finding. Most such
 // runs take seconds of real time, until a watchdog gives up, so the finding ends the hunt

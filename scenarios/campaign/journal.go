@@ -132,7 +132,7 @@ func (j *Journal) prepare(next job, run func(job) (seedResult, error)) func() re
 
 func digestOf(j job) uint64 {
 	h := fnv.New64a()
-	fmt.Fprintf(h, "%s %v", j.scenario.Name, j.seed)
+	fmt.Fprintf(h, "%s %v", j.first.Of.Name, j.seed)
 	if j.outline != nil {
 		h.Write(j.outline.Compact())
 	}
@@ -234,7 +234,7 @@ func (j *Journal) loadInputs() error {
 
 func (j *Journal) saveInputs() error {
 	if j.pool != nil {
-		j.inputs.Add(private.Of(j.pool).Inputs(), j.opened)
+		j.inputs.Add(readBy(j.pool), j.opened)
 	}
 	return WriteFile(j.inputsFile(), encode(j.inputs))
 }

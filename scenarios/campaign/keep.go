@@ -9,18 +9,20 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // Measure adds the rate of its neighbors to a plan that still fails. It leaves out failures whose runs wait for a watchdog.
 func (reproMethods) Measure(ctx context.Context, r *Repro, pool *worker.Pool, o neighbors.Options) error {
-	g := newRegression(r.Plan, r.record(), r.Neighbors, o).on(pool, worker.Request{})
+	g := r.regression(ctx, pool, o)
 	if g.record == nil || g.edited || needsWatchdog(g.record.Finding) {
 		return nil
 	}
+	g.strict = false // the rate is that of the plan's own failure
 	run := func(p *scenarios.Plan) (neighbors.Trial, error) {
-		trial, _, err := g.try(ctx, p, false)
-		return trial, err
+		tried, _, err := g.try(g.shown.Of.Trial(trial.Neighbor, p, 0))
+		return tried, err
 	}
 	measured, err := g.neighbors(nil).Measure(neighbors.Runner{Run: run, Progress: o.Progress}, o.Budget)
 	if err == nil {

@@ -2,8 +2,8 @@ package campaign
 
 import (
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
-	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // addWrites adds the call sites of an observing run to a seed, so that those which no seed has tried are counted too.
@@ -18,11 +18,11 @@ func (r *seedResult) addWrites(o observation) {
 }
 
 // confirmLostReply warns the reader if the test is flaky, so that the function may have no part in its failure.
-func (f *Found) confirmLostReply(pool *worker.Pool, replays *replayMemo) {
+func (f *Found) confirmLostReply(r *lab.Runner) {
 	if f.Finding.Rule != lostreply.Rule {
 		return
 	}
-	if out := f.runWith([]fault.Clause{}, nil, pool, replays); out != nil && len(out.Findings()) > 0 {
+	if out := f.runInstead(r, trial.WithoutFaults(f.Plan)); out != nil && len(out.Findings()) > 0 {
 		f.noteOnce("The same plan also fails without the lost reply: " + out.Findings()[0].Message)
 	}
 }

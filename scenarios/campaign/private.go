@@ -1,9 +1,12 @@
 package campaign
 
 import (
+	"context"
+
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -20,8 +23,6 @@ type configPrivate = private.Field[configMethods]
 type configMethods struct {
 	// CanaryForPass is for a caller that shows the canary only with a pass. A hunt of seeds then plants it last, if nothing has failed.
 	CanaryForPass bool
-	// Ran, if set, gets the request of each run that a seed makes. It may be called concurrently.
-	Ran func(worker.Request)
 	// AfterSeeds, if set, is told when a hunt begins to examine an acceptance, or to check that its test can show a loss.
 	AfterSeeds func(step string)
 }
@@ -40,8 +41,9 @@ type seedRun struct {
 	Pattern string          // whose own run it is; empty for the first
 }
 
-// RunSeed makes the runs that a hunt makes for the seed of a request.
-func (configMethods) RunSeed(c *Config, s *scenarios.Scenario, q worker.Request) (seedRun, error) {
-	r, err := newSeeds(c).run(job{scenario: s, request: q})
-	return seedRun{r.Outcome, r.Plan, 1 + r.Further, r.Pattern}, err
+// Baseline runs the plan of a seed without its faults, and keeps its history.
+func (configMethods) Baseline(pool *worker.Pool, s *scenarios.Scenario, seed uint64) (*scenarios.Plan, *outcome.Outcome, error) {
+	plan := trial.WithoutFaults(s.Draw(seed))
+	out, err := runnerOf(context.Background(), pool).Outcome(trial.ProfileOf(s).Trial(trial.Baseline, plan, trial.History))
+	return plan, out, err
 }

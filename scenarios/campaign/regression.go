@@ -14,6 +14,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -26,9 +28,8 @@ type regression struct {
 	edited bool              // since it was saved
 	strict bool
 
-	request           worker.Request // says what to keep of a run that is shown
-	runExact, runMany runFunc        // runMany may reuse a process
-	runFresh          runFunc
+	runner *lab.Runner
+	shown  trial.Trial // how a run that is shown is made, without its plan
 }
 
 // checked is Classified, with what the state rests on.
@@ -39,9 +40,20 @@ type checked struct {
 	Asides   []history.Warning   // what may be other bugs in those runs
 }
 
-// Check runs the plan, and if that passes its neighbors. Unless the request is Fresh, the plan may start from a snapshot.
-func (reproMethods) Check(ctx context.Context, r *Repro, pool *worker.Pool, q worker.Request, o neighbors.Options) (checked, error) {
-	return newRegression(r.Plan, r.record(), r.Neighbors, o).on(pool, q).check(ctx)
+// Check runs the plan, and if that passes its neighbors.
+func (reproMethods) Check(ctx context.Context, r *Repro, pool *worker.Pool, o neighbors.Options) (checked, error) {
+	return r.regression(ctx, pool, o).check()
+}
+
+func (r *Repro) regression(ctx context.Context, pool *worker.Pool, o neighbors.Options) *regression {
+	e := o.Exact
+	exact := trial.Trial{Fresh: e.Fresh, Until: e.Until}
+	exact.Keep = trial.History.If(e.History) | trial.HistoryOfFailure.If(!e.History) | trial.Trace.If(e.Trace) | trial.BeforeHunt.If(e.BeforeHunt)
+	if o.Scenario != nil {
+		exact.Of = trial.ProfileOf(o.Scenario)
+	}
+	exact.Of.Name = e.Scenario
+	return newRegression(r.Plan, r.record(), r.Neighbors, o).on(runnerOf(ctx, pool), exact)
 }
 
 func newRegression(p *scenarios.Plan, record *Record, stored *neighbors.Stored, o neighbors.Options) *regression {
@@ -57,43 +69,37 @@ func newRegression(p *scenarios.Plan, record *Record, stored *neighbors.Stored, 
 	return g
 }
 
-func (g *regression) on(pool *worker.Pool, q worker.Request) *regression {
-	q.Scenario = cmp.Or(q.Scenario, g.plan.Scenario)
-	g.request, g.runExact, g.runMany, g.runFresh = q, pool.RunFresh, pool.Run, pool.RunFresh
-	if g.plan.Root != nil && !q.Fresh {
-		g.runExact = fromSnapshots(pool)
-	}
+func (g *regression) on(runner *lab.Runner, exact trial.Trial) *regression {
+	exact.Purpose, exact.Of.Name, exact.Accepted = trial.Saved, cmp.Or(exact.Of.Name, g.plan.Scenario), g.Accepted
+	exact.Fresh = exact.Fresh || g.plan.Root == nil // only a plan with a root can start from a snapshot
+	g.runner, g.shown = runner, exact
 	return g
 }
 
 // show runs a plan, and keeps of it what the caller has asked for.
-func (g *regression) show(run runFunc, p *scenarios.Plan) (*outcome.Outcome, error) {
-	q := g.request
-	q.Plan = p.JSON()
-	out, err := run(q)
-	if err != nil {
-		return out, err
-	}
-	return confirmDefects(g.runFresh, q, out, g.Accepted)
+func (g *regression) show(p *scenarios.Plan, fresh bool) (*outcome.Outcome, error) {
+	t := g.shown
+	t.Plan, t.Fresh = p.Compact(), t.Fresh || fresh
+	return g.runner.Outcome(t)
 }
 
-func (g *regression) check(ctx context.Context) (c checked, err error) {
-	c.Exact, err = g.show(g.runExact, g.plan)
+func (g *regression) check() (c checked, err error) {
+	c.Exact, err = g.show(g.plan, false)
 	c.Plan, c.Outcome = g.plan, c.Exact
 	if err == nil && c.Exact.Setup != nil {
 		err = c.Exact.Setup
 	}
-	if err != nil || g.request.Until != 0 {
+	if err != nil || g.shown.Until != 0 {
 		return c, err
 	}
 	if !g.edited {
-		c.Replayed, err = g.allowForOtherBuild(ctx, c.Replayed)
+		c.Replayed, err = g.allowForOtherBuild(c.Replayed)
 	}
 	if err != nil || g.fails(&c.Classified) {
 		return c, err
 	}
 	lost := g.lost(c.Exact)
-	set, err := g.search(ctx, &c, lost)
+	set, err := g.search(&c, lost)
 	if err != nil || g.fails(&c.Classified) {
 		return c, err
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 )
 
 // asides collects what the neighbors of a saved plan show other than its failure. They run at the same time.
@@ -19,10 +20,8 @@ type asides struct {
 func (a *asides) add(o *outcome.Outcome, accepted []string) {
 	all := slices.Clone(o.Warnings)
 	for _, f := range NotAccepted(o, accepted) {
-		all = append(all, history.Warning{
-			Kind: warnings.FailureInDoubt, Rule: f.Rule, Subject: f.Signature, Message: "there is another failure: " + f.Message,
-			Remedy: "ZOOBREAK_STRICT=1 makes this a finding, with a plan",
-		})
+		w, _ := judge.OtherFinding(f, false)
+		all = append(all, w)
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -2,7 +2,6 @@ package campaign
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"slices"
 
@@ -13,7 +12,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 func (g *regression) wantsNeighbors(exact *outcome.Outcome, lost []string) bool {
@@ -29,36 +29,29 @@ func (g *regression) wantsNeighbors(exact *outcome.Outcome, lost []string) bool 
 }
 
 // search runs the neighbors of a passing plan, if it gets any, and returns them. One that fails takes the plan's place in c.
-func (g *regression) search(ctx context.Context, c *checked, lost []string) (set *neighbors.Set, err error) {
+func (g *regression) search(c *checked, lost []string) (set *neighbors.Set, err error) {
 	if !g.wantsNeighbors(c.Exact, lost) {
 		return nil, nil
 	}
 	seen := &asides{byKey: map[string]history.Warning{}}
 	run := func(p *scenarios.Plan) (neighbors.Trial, error) {
-		trial, out, err := g.try(ctx, p, true)
-		if out == nil {
-			return trial, err
-		}
-		if g.underStrict(trial.Result) != neighbors.Failed { // the name of an accepted defect may hide a failure
-			out, err = confirmDefects(g.runFresh, worker.Request{Scenario: g.request.Scenario, Plan: p.Compact()}, out, g.Accepted)
-			if err != nil {
-				return trial, err
-			}
-			trial.Result = g.resultOf(out)
-		}
-		if g.underStrict(trial.Result) != neighbors.Failed {
+		t := g.shown.Of.Trial(trial.Neighbor, p, trial.HistoryOfFailure)
+		t.Accepted = g.Accepted // the name of an accepted defect may hide a failure
+		tried, out, err := g.try(t)
+		switch {
+		case out == nil:
+			return tried, err
+		case tried.Result != neighbors.Failed:
 			seen.add(out, g.Accepted)
-			return trial, nil
+			return tried, nil
 		}
-		out, err = g.confirm(p, out)
-		if err != nil {
-			return trial, err
+		if out, err = g.confirm(p, out); err != nil {
+			return tried, err
 		}
-		trial.Result = g.underStrict(g.resultOf(out))
-		if trial.Result == neighbors.Failed {
+		if tried.Result = g.resultOf(out); tried.Result == neighbors.Failed {
 			c.Plan, c.Outcome = p, out
 		}
-		return trial, nil
+		return tried, nil
 	}
 	set = g.neighbors(unfiredIn(c.Exact))
 	c.Evidence, err = set.Search(neighbors.Runner{Run: run, Progress: g.Progress, Weak: g.announceWeakness}, g.Effort)
@@ -67,14 +60,6 @@ func (g *regression) search(ctx context.Context, c *checked, lost []string) (set
 		c.Note = "the plan itself passes, but " + c.Evidence.String() + "; the one that fails is shown instead"
 	}
 	return set, err
-}
-
-// underStrict lets any finding of a neighbor fail a strict test.
-func (g *regression) underStrict(r neighbors.Result) neighbors.Result {
-	if r == neighbors.OtherFinding && g.strict {
-		return neighbors.Failed
-	}
-	return r
 }
 
 func (g *regression) announceWeakness(reason string) {
@@ -100,19 +85,19 @@ func (g *regression) neighbors(unfired []string) *neighbors.Set {
 }
 
 // try runs a neighbor on any worker. There is no outcome if the scenario refuses it.
-func (g *regression) try(ctx context.Context, p *scenarios.Plan, withHistory bool) (neighbors.Trial, *outcome.Outcome, error) {
-	out, err := g.runMany(worker.Request{Scenario: g.request.Scenario, Plan: p.Compact(), HistoryOfFailure: withHistory})
-	if errors.As(err, new(*worker.RefusedError)) {
+func (g *regression) try(t trial.Trial) (neighbors.Trial, *outcome.Outcome, error) {
+	out, err := g.runner.Outcome(t)
+	if errors.As(err, new(*trial.RefusedError)) {
 		return neighbors.Trial{}, nil, nil
 	}
-	if err = cmp.Or(err, ctx.Err()); err != nil {
+	if err != nil {
 		return neighbors.Trial{}, nil, err
 	}
-	trial := neighbors.Trial{Result: g.resultOf(out), Cost: effort.Of(out)}
+	tried := neighbors.Trial{Result: g.resultOf(out), Cost: effort.Of(out)}
 	if slices.ContainsFunc(out.Findings(), needsWatchdog) {
-		trial.Cost += neighbors.HangCost
+		tried.Cost += neighbors.HangCost
 	}
-	return trial, out, nil
+	return tried, out, nil
 }
 
 // needsWatchdog reports whether a run with the finding lasts until a watchdog ends it, in real time.
@@ -120,18 +105,22 @@ func needsWatchdog(f outcome.Finding) bool { return costly(f) || f.Rule == progr
 
 // confirm repeats a failing neighbor in a new process, and returns the run that counts. In tier A a true failure need not repeat.
 func (g *regression) confirm(p *scenarios.Plan, seen *outcome.Outcome) (*outcome.Outcome, error) {
-	fresh, err := g.show(g.runFresh, p)
-	if err == nil && !fresh.Exact && g.underStrict(g.resultOf(fresh)) != neighbors.Failed {
+	fresh, err := g.show(p, true)
+	if err == nil && !fresh.Exact && g.resultOf(fresh) != neighbors.Failed {
 		return seen, nil
 	}
 	return fresh, err
 }
 
 func (g *regression) resultOf(o *outcome.Outcome) neighbors.Result {
-	switch {
-	case g.showsFailure(o):
+	stands := func(f outcome.Finding) bool {
+		_, stands := judge.OtherFinding(f, g.strict)
+		return stands
+	}
+	switch others := NotAccepted(o, g.Accepted); {
+	case g.showsFailure(o) || slices.ContainsFunc(others, stands):
 		return neighbors.Failed
-	case len(NotAccepted(o, g.Accepted)) > 0:
+	case len(others) > 0:
 		return neighbors.OtherFinding
 	case o.Setup != nil || o.Verdict == outcome.Unknown || o.Verdict == outcome.Vacuous || g.missesPrecondition(o):
 		return neighbors.Untested

@@ -12,6 +12,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -24,6 +26,24 @@ func keptRepro(seed uint64) *Repro {
 		Version: ReproVersion, Rule: "lost", Signature: "lost: a write", Fired: []string{"kill"}, Engine: scenarios.Engine,
 		Plan: &p, PlanSum: sumOf(&p), Neighbors: &neighbors.Stored{Original: original},
 	}
+}
+
+// savedAnswers are the outcomes of a saved plan, of its neighbors, and of those in a new process.
+type savedAnswers struct {
+	plan               []byte
+	exact, near, again outcome.Outcome
+}
+
+func (*savedAnswers) Size() int { return 1 }
+
+func (a *savedAnswers) Ask(q worker.Request) (worker.Answer, error) {
+	out := a.near
+	if bytes.Equal(q.Plan, a.plan) {
+		out = a.exact
+	} else if q.Fresh {
+		out = a.again
+	}
+	return worker.Answer{Outcome: &out}, nil
 }
 
 func TestTheStateOfASavedPlan(t *testing.T) {
@@ -39,9 +59,7 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 	effect.Follows.Rule = crash.Rule
 	pass, vacuous, unfired := run(outcome.Pass, 1), run(outcome.Vacuous, 1), run(outcome.Vacuous, 0)
 	fail, other := run(outcome.Fail, 1, own), run(outcome.Fail, 1, crash, effect)
-	always := func(o outcome.Outcome) runFunc {
-		return func(worker.Request) (*outcome.Outcome, error) { return &o, nil }
-	}
+	var answers *savedAnswers
 	unconnected := vacuous
 	unconnected.Calls = 0
 	tierA := pass
@@ -73,17 +91,17 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 		"exact plan only":     {pass, fail, func(g *regression) { g.When = neighbors.Never }, Fixed, "no neighbor was run"},
 		"accepted":            {pass, fail, func(g *regression) { g.Accepted = []string{"lost"} }, Expected, "lost"},
 		"like a defect":       {pass, run(outcome.Fail, 1, lookalike), func(g *regression) { g.Accepted = []string{lookalike.Defect} }, Fails, "1 of 1 now"},
-		"only if reused":      {pass, fail, func(g *regression) { g.runFresh = always(pass) }, Fixed, "0 of 20 now"},
-		"once in tier A":      {pass, fail, func(g *regression) { g.runFresh = always(tierA) }, Fails, "1 of 1 now"},
+		"only if reused":      {pass, fail, func(*regression) { answers.again = pass }, Fixed, "0 of 20 now"},
+		"once in tier A":      {pass, fail, func(*regression) { answers.again = tierA }, Fails, "1 of 1 now"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := keptRepro(1)
 			g := newRegression(r.Plan, r.record(), r.Neighbors, neighbors.Options{When: neighbors.IfSaved, Effort: neighbors.OfShortTest})
-			g.runExact, g.runMany, g.runFresh = always(c.exact), always(c.near), always(c.near)
+			answers = &savedAnswers{plan: r.Plan.Compact(), exact: c.exact, near: c.near, again: c.near}
 			if c.change != nil {
 				c.change(g)
 			}
-			x, err := g.check(t.Context())
+			x, err := g.on(lab.New(foreign{answers}).Runner(t.Context()), trial.Trial{}).check()
 			require.NoError(t, err)
 			require.Equal(t, c.state, x.State, x.Says)
 			require.Contains(t, x.Says, c.says)

@@ -2,15 +2,12 @@ package campaign
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"runtime"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // Replayed is the result of replaying a saved plan.
@@ -21,39 +18,9 @@ type Replayed struct {
 	Note string
 }
 
-// Replay runs a saved plan in a new process. Options says what to keep of the run; record is what the plan showed, or nil.
-//
-// Another engine, Go release or tier turns the same plan into a slightly different run. A finding from one of those is
-// judged by its signature, and if the plan does not show that, its timing variants are tried.
-//
-// A plan of real processes whose faults no longer do what they did is never a pass.
-func Replay(ctx context.Context, pool *worker.Pool, p *scenarios.Plan, record *Record, options worker.Request) (Replayed, error) {
-	options.Fresh = true
-	g := newRegression(p, record, nil, neighbors.Options{When: neighbors.IfDrifted, Effort: neighbors.OfShortTest})
-	c, err := g.on(pool, options).check(ctx)
-	return c.Replayed, err
-}
-
-// fromSnapshots returns a function that runs plans with a root from its snapshot. A run that fails or is undecided is
-// repeated in a new process, and that outcome counts. So is the first run, to audit the snapshot that it makes, unless a hunt will.
-func fromSnapshots(pool *worker.Pool) runFunc {
-	first := true
-	return func(q worker.Request) (*outcome.Outcome, error) {
-		restored := pool.Starts().Restored
-		out, err := pool.Run(q)
-		trusted := !first || pool.Starts().Restored > restored || private.Of(&q).BeforeHunt
-		first = false
-		if err != nil || pool.Isolation(q.Scenario) != nil || trusted && (out.Verdict == outcome.Pass || out.Verdict == outcome.Vacuous) {
-			return out, err
-		}
-		a, err := pool.Audit(q, out)
-		return a.Outcome, err
-	}
-}
-
 // allowForOtherBuild takes the replay of a plan that another build may have saved, and notes how that differs. If only a
 // variant of the plan shows the finding in this build, it returns that.
-func (g *regression) allowForOtherBuild(ctx context.Context, x Replayed) (Replayed, error) {
+func (g *regression) allowForOtherBuild(x Replayed) (Replayed, error) {
 	if g.record != nil && g.record.otherOrigin(x.Outcome) != "" {
 		x.Note = g.record.otherOrigin(x.Outcome) + ", so its signature is compared, not its digest"
 	}
@@ -65,20 +32,15 @@ func (g *regression) allowForOtherBuild(ctx context.Context, x Replayed) (Replay
 	case x.Note == "" || g.stored.Measured() && g.When >= neighbors.IfSaved: // the measured family does better
 		return x, nil
 	}
-	variant, runs, err := recurs(ctx, g.runMany, g.plan, g.record.Finding.Signature)
+	variant, runs, err := recurs(g.runner, g.shown.Of, g.plan, g.record.Finding.Signature)
 	if variant == nil {
 		x.Note += fmt.Sprintf("; neither the plan nor %d timing variants show it", runs)
 		return x, err
 	}
 	x.Note += fmt.Sprintf("; the plan itself does not show it, but timing variant %d does", runs)
 	x.Plan = variant
-	x.Outcome, err = g.show(g.runExact, variant)
+	x.Outcome, err = g.show(variant, false)
 	return x, err
-}
-
-// Replay runs the plan as the function Replay does, with what the file says about its finding.
-func (r *Repro) Replay(ctx context.Context, pool *worker.Pool, options worker.Request) (Replayed, error) {
-	return Replay(ctx, pool, r.Plan, r.record(), options)
 }
 
 // otherOrigin says how the build that saved the finding differs from the one that made a replay. It is empty if they

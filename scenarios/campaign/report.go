@@ -57,22 +57,29 @@ func (r Record) report(o *outcome.Outcome) reports.Finding {
 // notes are the caveats that a reader must know.
 func (f *Found) notes() (notes []string) {
 	notes = slices.Concat(limitNotes(f.Outcome), mistakeNotes(f.Outcome), f.lostReplyNotes(), f.Notes)
-	switch differ := max(f.Mismatches, f.Of-f.Reproduced); {
+	switch differ, why := max(f.Mismatches, f.Of-f.Reproduced), whyReplaysDiffer[f.profile().Tier]; {
 	case differ == 0:
-	case f.Unconfirmed() && f.Scenario.HasInProcessGuests():
-		notes = append(notes, "No replay in a new process showed it. The usual cause is a captured or package-level variable, "+
-			"which keeps its value between the runs of a worker: declare it in the program, or use zootest.Shared. "+
-			"docs/go-determinism.md lists the other causes.")
-	case !f.Scenario.Exact():
-		notes = append(notes, fmt.Sprintf("%d of %d replays did not show it: under plain go test, the order of goroutines and of maps varies. A failure that zoobreak test finds replays exactly.", differ, f.Of))
-	case realProcesses(f.Scenario) && f.Unconfirmed():
-		notes = append(notes, "It is unconfirmed: no replay in a new process showed it, so it need not be a bug of the program.")
-	case f.Scenario.HasGuests():
-		notes = append(notes, fmt.Sprintf("%d of %d replays ran differently: the program depends on something that no seed decides; docs/go-determinism.md lists what that can be.", differ, f.Of))
+	case f.Unconfirmed() && why.all != "":
+		notes = append(notes, why.all)
 	default:
-		notes = append(notes, fmt.Sprintf("%d of %d replays of a deterministic scenario ran differently: that is a bug in zoobreak.", differ, f.Of))
+		notes = append(notes, fmt.Sprintf("%d of %d replays %s", differ, f.Of, why.some))
 	}
 	return notes
+}
+
+const (
+	keptState = "No replay in a new process showed it. The usual cause is a captured or package-level variable, " +
+		"which keeps its value between the runs of a worker: declare it in the program, or use zootest.Shared. " +
+		"docs/go-determinism.md lists the other causes."
+	unseeded = "ran differently: the program depends on something that no seed decides; docs/go-determinism.md lists what that can be."
+)
+
+// whyReplaysDiffer explains, by tier, that all replays or some have not shown a finding.
+var whyReplaysDiffer = map[string]struct{ all, some string }{
+	"A":       {keptState, "did not show it: under plain go test, the order of goroutines and of maps varies. A failure that zoobreak test finds replays exactly."},
+	"B":       {keptState, unseeded},
+	"process": {"It is unconfirmed: no replay in a new process showed it, so it need not be a bug of the program.", unseeded},
+	"exact":   {"", "of a deterministic scenario ran differently: that is a bug in zoobreak."},
 }
 
 // Render writes the reports of a finding into its directory. What Open returns is all they need. The page includes

@@ -18,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/recovery"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -104,6 +105,8 @@ type Run struct {
 	Ledger []recorded.Entry `json:"ledger,omitempty"`
 	Shared []sharedRun      `json:"shared,omitempty"`
 
+	// Repeat is set if one of those has failed, and was judged as a run of this seed.
+	Repeat *repeat[Run] `json:"repeat,omitempty"`
 	// FurtherRuns is how many other runs of the seed were judged.
 	FurtherRuns int `json:"further_runs,omitempty"`
 
@@ -238,18 +241,19 @@ func (r *Result) Tell(f Found, out string) {
 
 // Told returns what a result keeps of the finding.
 func (f *Found) Told() Told {
+	of := f.profile()
 	return Told{
-		Scenario: f.Scenario.Name, Seed: f.Seed, Exact: f.Scenario.Exact(), Processes: realProcesses(f.Scenario), Finding: f.Finding, Plan: compact(f.Plan.JSON()), Digest: f.Outcome.Digest,
+		Scenario: f.Scenario.Name, Seed: f.Seed, Exact: of.Exact, Processes: of.Processes, Finding: f.Finding, Plan: compact(f.Plan.JSON()), Digest: f.Outcome.Digest,
 		Size: f.Plan.Size(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches,
 		Hardest: card.Hardest(f.Outcome.History, f.Outcome), Dir: f.Name(), Shrinking: f.Shrinking, Variant: private.Of(f).Variant,
 	}
 }
 
 // recordOf returns what a campaign keeps of a run.
-func recordOf(j job, a worker.Answer) Run {
-	out := a.Outcome
+func recordOf(j job, a trial.Answer) Run {
+	out, of := a.Outcome, j.first.Of
 	x := Run{
-		Scenario: j.scenario.Name, Seed: j.seed, Exact: j.scenario.Exact(), Digest: out.Digest, Verdict: out.Verdict, Hardest: a.Hardest,
+		Scenario: of.Name, Seed: j.seed, Exact: of.Exact, Digest: out.Digest, Verdict: out.Verdict, Hardest: a.Hardest,
 		Events: out.Events, Ops: out.Ops, VirtualNS: out.VirtualNS, WallNS: out.WallNS,
 		Examined: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Marks: out.Marks, Outages: a.Outages,
 		By: j.try.By, Strikes: a.Strikes, Cost: a.Cost, Undecided: undecidedOf(j, out), Endings: out.Endings,
@@ -263,7 +267,7 @@ func recordOf(j job, a worker.Answer) Run {
 	}
 	for _, c := range out.Checks {
 		x.Examined[c.Name] += c.Examined
-		if out.Verdict == outcome.Fail && j.scenario.Partial && c.Verdict == outcome.Vacuous {
+		if out.Verdict == outcome.Fail && of.Scenario.Partial && c.Verdict == outcome.Vacuous {
 			x.Unexercised = true
 		}
 		x.Unexercised = x.Unexercised || slices.ContainsFunc(c.Findings, endsRun)
@@ -280,7 +284,7 @@ func recordOf(j job, a worker.Answer) Run {
 		t.Add(f)
 		x.Faults[f.Kind] = t
 	}
-	x.recordAsked(j.scenario, out.Faults)
+	x.recordAsked(of.Scenario, out.Faults)
 	x.Patterns, x.Aimed, x.Orders, x.Writes = firedByPattern(out.Faults), out.Aimed, out.Orders, out.Writes
 	x.ThreadPoints = out.ThreadPoints
 	for _, f := range out.Findings() {
@@ -293,8 +297,14 @@ func sightOf(f outcome.Finding) Sight {
 	return Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows, f.Formerly, f.Warning, f.Defect}
 }
 
-// addFurtherRuns counts their findings like those of the run itself.
-func (x *Run) addFurtherRuns(r seedResult) {
+// recordOfSeed counts the findings of the further runs like those of the run that stands for the seed.
+func recordOfSeed(j job, r seedResult) Run {
+	x := recordOf(j, r.Answer)
+	if r.Repeat != nil {
+		without := recordOfSeed(j, r.Repeat.Without)
+		without.WallNS, without.Cost = 0, trial.Cost{} // equal runs must have equal records, but for these two
+		x.Repeat = &repeat[Run]{r.Repeat.Name, without}
+	}
 	x.FurtherRuns, x.Ledger, x.Shared = r.Further, append(x.Ledger, r.Ledger...), r.Shared
 	for _, f := range r.Others {
 		if !slices.Contains(x.Seen, f) {
@@ -309,6 +319,7 @@ func (x *Run) addFurtherRuns(r seedResult) {
 	if len(r.Others) > 0 && x.Verdict != outcome.Fail {
 		x.Verdict, x.Unexercised = outcome.Fail, x.Verdict == outcome.Vacuous
 	}
+	return x
 }
 
 // Summary adds up the runs, as the hunt that ran them all would have. Its time is that of
@@ -348,7 +359,7 @@ func (r *Result) mismatches() (n int) {
 // SummaryOf counts one run that was no part of a hunt, such as that of a saved plan. It must have its history.
 func SummaryOf(s *scenarios.Scenario, out *outcome.Outcome, accept []string) Summary {
 	summary := newSummary(accept)
-	summary.add(recordOf(job{scenario: s}, worker.Answer{Outcome: out, Hardest: card.Hardest(out.History, out)}), accept)
+	summary.add(recordOf(job{first: trial.Trial{Of: trial.ProfileOf(s)}}, trial.Answer{Outcome: out, Hardest: card.Hardest(out.History, out)}), accept)
 	summary.Findings = len(summary.Failing)
 	return summary
 }

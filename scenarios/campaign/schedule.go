@@ -11,65 +11,73 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/scenarios/campaign/internal/dispatch"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // work is what the one loop of hunts, strategies and tests is given.
 type work struct {
-	jobs    func(context.Context) iter.Seq[job] // they must stop waiting for results when the context ends
-	workers int
-	run     func(job) (seedResult, error)
-	take    func(job, seedResult) (enough bool)
+	jobs func(context.Context) iter.Seq[job] // they must stop waiting for results when the context ends
+	run  func(job) (seedResult, error)
+	take func(job, seedResult) (enough bool, _ error)
 
 	mostAhead int  // if set, the next job is asked for only while no more are untaken, unless none waits for a worker
 	keepsAll  bool // every outcome keeps its history
 }
 
-// execute keeps the workers busy, and has the results taken in the order of the jobs.
-func (h *hunt) execute(ctx context.Context, start time.Time, w work) error {
-	running, stop := context.WithCancel(ctx)
+// execute keeps the workers busy, and has the results taken in the order of the jobs, up to the first that is missing. Unless that is
+// for a real error, a later finding is too valuable to drop, even if its own seed is unfinished.
+func (h *hunt) execute(w work) error {
+	running, stop := context.WithCancel(h.runner.Context())
 	defer stop()
-	enough := false
 	var err error
-	for j := range h.schedule(running, start, w) {
+	enough, salvages := false, false
+	for j := range h.schedule(running, w) { // it drains what was under way
 		r := <-j.result
-		if h.outOfTime(err) && r.err == nil && len(r.Outcome.Findings()) > 0 && !interrupted(ctx, j.scenario) {
-			w.take(j, r.seedResult) // an earlier run is unfinished, but a finding is too valuable to drop
+		if !enough && err == nil {
+			if enough, err = h.deliver(w, j, r); enough || err != nil {
+				stop()
+			}
+			salvages = err == errDropped || trial.HaltOf(err) != 0
+			if r.err == nil {
+				r.release()
+				continue
+			}
 		}
-		if enough = enough || errors.Is(r.err, errDropped) || interrupted(ctx, j.scenario); enough || err != nil {
-			continue // drain what was under way
+		if salvages && r.Outcome != nil && h.reportsAny(r.Outcome) {
+			_, _ = w.take(j, r.seedResult) // after an error it is left out, like the seeds before it
 		}
-		if err = h.Journal.keep(r); err == nil {
-			enough = w.take(j, r.seedResult)
-		} else if j.try.By != "" {
-			err = fmt.Errorf("%s, %s: %w", j.scenario.Name, j.try.By, err)
-		}
-		if enough || err != nil {
-			stop()
-		}
-		if enough && h.stuck() {
-			h.Pool.Abort() // what else is under way would only take its seconds as well
-		}
-		r.release()
+	}
+	if err == errDropped {
+		return nil
 	}
 	return err
 }
 
-var errDropped = errors.New("the search ended before this run began")
+func (h *hunt) deliver(w work, j job, r result) (enough bool, err error) {
+	if err = h.Journal.keep(r); err == nil {
+		enough, err = w.take(j, r.seedResult)
+	} else if j.try.By != "" && err != errDropped {
+		err = fmt.Errorf("%s, %s: %w", j.first.Of.Name, j.try.By, err)
+	}
+	if enough && h.stuck() {
+		h.runner.Abort() // what else is under way would only take its seconds as well
+	}
+	return enough, err
+}
 
 // scheduler starts the jobs of a hunt, no more at a time than there are workers, in the order that package dispatch
 // chooses. Every job that it announces gets a result, which is errDropped if the run did not start.
 type scheduler struct {
-	hunt  *hunt
-	work  work
-	began time.Time
-	jobs  chan job // in the order of the seeds; its room bounds how far runs get ahead of the slowest
-	free  chan int // the workers without a run
+	hunt *hunt
+	work work
+	jobs chan job // in the order of the seeds; its room bounds how far runs get ahead of the slowest
+	free chan int // the workers without a run
 
 	waiting map[int]waitingJob // by its number in the queue
 
 	mu      sync.Mutex // runs that end use these too
 	queue   *dispatch.Queue
-	firstOf map[sighting]int // the lowest number of a run of guests that has shown it
+	firstOf map[sighting]int // the lowest number of a run that has shown it
 
 	firstTook, latestTook time.Duration // the real time of the first run that ended, and of the latest after it
 }
@@ -87,15 +95,16 @@ type waitingJob struct {
 }
 
 // schedule starts runs until the seeds or the time are used up, or ctx ends. It returns their jobs in the order of the seeds.
-func (h *hunt) schedule(ctx context.Context, began time.Time, w work) <-chan job {
-	s := &scheduler{hunt: h, work: w, began: began, free: make(chan int, w.workers), queue: dispatch.New(w.workers)}
+func (h *hunt) schedule(ctx context.Context, w work) <-chan job {
+	workers := h.runner.Size()
+	s := &scheduler{hunt: h, work: w, free: make(chan int, workers), queue: dispatch.New(workers)}
 	s.waiting, s.firstOf = map[int]waitingJob{}, map[sighting]int{}
-	room := 4 * w.workers
-	if w.workers > 1 && slices.ContainsFunc(h.Scenarios, realProcesses) {
+	room := 4 * workers
+	if workers > 1 { // for the runs that share a start-up
 		room += s.queue.MaxAhead()
 	}
 	s.jobs = make(chan job, cmp.Or(w.mostAhead, room))
-	for worker := range w.workers {
+	for worker := range workers {
 		s.free <- worker
 	}
 	go s.run(ctx)
@@ -113,17 +122,28 @@ func (s *scheduler) run(ctx context.Context) {
 		case worker = <-s.free:
 		case <-ctx.Done():
 		}
+		if ctx.Err() != nil {
+			return
+		}
 		late := s.timeIsUp() // a run for which there was time starts, however long its plan takes
-		for ctx.Err() == nil && !late && s.wantsMore() {
+		for !late && s.wantsMore() {
 			j, ok := next()
 			if !ok {
 				break
 			}
 			s.add(j)
 		}
-		if ctx.Err() != nil || !s.start(worker, late) {
+		if !s.start(worker, late) {
 			return
 		}
+	}
+}
+
+var errDropped = errors.New("the search ended before this run began")
+
+func (s *scheduler) dropWaiting() {
+	for _, j := range s.waiting {
+		j.result <- result{err: errDropped}
 	}
 }
 
@@ -137,7 +157,7 @@ func (s *scheduler) timeIsUp() bool {
 	if s.hunt.limited && len(s.firstOf) == 0 {
 		last -= min(max(0, s.firstTook+s.latestTook-overtime(last)), last/2)
 	}
-	return s.hunt.For > 0 && s.queue.Started() > 0 && time.Since(s.began) > last
+	return s.hunt.For > 0 && s.queue.Started() > 0 && time.Since(s.hunt.began) > last
 }
 
 func (s *scheduler) noteTime(took time.Duration) {
@@ -160,7 +180,7 @@ func (s *scheduler) wantsMore() bool {
 // shortOfTime reports whether the waiting runs would take over half of the time that is left. A hunt counts no run after the first
 // that it has left out, so its last runs start in order. It must be called with s.mu held.
 func (s *scheduler) shortOfTime() bool {
-	used := time.Since(s.began)
+	used := time.Since(s.hunt.began)
 	perRun := used / time.Duration(max(1, s.queue.Started()))
 	return s.hunt.For > 0 && used+2*perRun*time.Duration(s.queue.Len()) > s.hunt.For
 }
@@ -168,8 +188,8 @@ func (s *scheduler) shortOfTime() bool {
 func (s *scheduler) add(j job) {
 	j.result = make(chan result, 1)
 	var startup dispatch.Startup
-	if j.outline != nil && j.outline.Root != nil && realProcesses(j.scenario) {
-		startup = dispatch.Startup{Scenario: j.scenario.Name, Root: j.outline.Root.Noise}
+	if j.outline != nil && j.outline.Root != nil {
+		startup = dispatch.Startup{Scenario: j.first.Of.Name, Root: j.outline.Root.Noise}
 	}
 	s.mu.Lock()
 	number := s.queue.Add(startup)
@@ -197,7 +217,7 @@ func (s *scheduler) start(worker int, late bool) bool {
 		r := j.run()
 		s.noteTime(time.Since(began))
 		r.release = sync.OnceFunc(func() { s.free <- worker })
-		if failed := !s.work.keepsAll && j.scenario.HasGuests() && r.err == nil && len(r.Outcome.Findings()) > 0; !failed || !s.noteFailure(number, r) {
+		if failed := !s.work.keepsAll && r.err == nil && len(r.Outcome.Findings()) > 0; !failed || !s.noteFailure(number, r) {
 			r.release()
 		}
 		j.result <- r
@@ -223,10 +243,4 @@ func (s *scheduler) noteFailure(number int, r result) (keepsWorker bool) {
 		r.Outcome.Plan, r.Outcome.History = nil, nil
 	}
 	return isNew && !ahead && !s.hunt.KeepGoing
-}
-
-func (s *scheduler) dropWaiting() {
-	for _, j := range s.waiting {
-		j.result <- result{err: errDropped}
-	}
 }

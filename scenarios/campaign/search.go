@@ -5,40 +5,19 @@ import (
 	"context"
 	"fmt"
 	"iter"
-	"math"
 	"slices"
-	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/search"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // lag is how many tries a strategy is ahead of what it has learnt. It is the same whatever the number of
 // workers, so that the tries are, too.
 const lag = 16
 
-// Runner carries out requests, several at a time: a worker.Pool, or who knows some of the answers already.
-type Runner interface {
-	Size() int
-	Ask(worker.Request) (worker.Answer, error)
-}
-
-// Search runs what a strategy asks for, with bugs switched on in the servers, until take says that it is enough. Take gets
-// the outcomes in the order of the tries.
-func Search(ctx context.Context, pool Runner, strategy search.Strategy, bugs []string, take func(search.Try, worker.Answer) (enough bool)) error {
-	h := &hunt{Config: Config{Bugs: bugs}}
-	w := h.workOf(strategy, math.MaxUint64, func(*job) {}, func(j job, r seedResult) bool { return take(j.try, r.Answer) })
-	w.workers, w.keepsAll = pool.Size(), true
-	w.run = func(j job) (r seedResult, err error) {
-		r.Answer, err = pool.Ask(j.request)
-		return r, err
-	}
-	return h.execute(ctx, time.Now(), w)
-}
-
 // workOf returns the jobs of a strategy's first tries, which prepare completes. The strategy learns of each when it is taken.
-func (h *hunt) workOf(strategy search.Strategy, tries uint64, prepare func(*job), take func(job, seedResult) bool) work {
+func (h *hunt) workOf(strategy search.Strategy, tries uint64, prepare func(*job), take func(job, seedResult) (bool, error)) work {
 	type lesson struct {
 		try  search.Try
 		seen search.Seen
@@ -57,40 +36,38 @@ func (h *hunt) workOf(strategy search.Strategy, tries uint64, prepare func(*job)
 					}
 				}
 				j := job{try: strategy.Next(n)}
-				j.scenario = j.try.Scenario
 				prepare(&j)
-				if !yield(h.withRequest(j)) {
+				if !yield(h.withTrial(j)) {
 					return
 				}
 			}
 		}
 	}
-	w.take = func(j job, r seedResult) bool {
-		enough := take(j, r)
+	w.take = func(j job, r seedResult) (bool, error) {
+		enough, err := take(j, r)
 		lessons <- lesson{j.try, h.lessonOf(*cmp.Or(r.First, &r.Answer))}
-		return enough
+		return enough, err
 	}
 	return w
 }
 
-// withRequest completes the job of a try. The bugs of the search travel beside those of the scenario, so that a runner knows
+// withTrial completes the job of a try. The bugs of the search travel beside those of the scenario, so that a runner knows
 // a plan again under other bugs; one that was made of an earlier plan has both already.
-func (h *hunt) withRequest(j job) job {
-	t, q := j.try, &j.request
+func (h *hunt) withTrial(j job) job {
+	t, first := j.try, &j.first
 	plan := *t.Plan
 	plan.Bugs = slices.DeleteFunc(slices.Clone(plan.Bugs), func(bug string) bool { return slices.Contains(h.Bugs, bug) })
 	t.Plan.Bugs = slices.Concat(plan.Bugs, h.Bugs)
-	q.Scenario, q.Plan, q.Bugs, q.Schedule = t.Scenario.Name, plan.Compact(), h.Bugs, h.Schedule
-	q.Sample, q.States, q.Trace, q.Code, q.HistoryOfFailure = true, true, t.Sweep, h.Code != nil, realProcesses(t.Scenario)
-	if t.Sweep && len(t.Scenario.Faults.Points) > 0 {
-		q.Trace, q.CrashPoints = false, true
-	}
+	first.Plan, first.Bugs, first.Schedule = plan.Compact(), h.Bugs, h.Schedule
+	atPoints := len(t.Scenario.Faults.Points) > 0
+	first.Keep = trial.Sample | trial.States | trial.Code.If(h.Code != nil) | first.Of.Timeline
+	first.Keep |= trial.Trace.If(t.Sweep && !atPoints) | trial.CrashPoints.If(t.Sweep && atPoints)
 	j.plan, j.outline = t.Plan, t.Plan
 	return j
 }
 
 // lessonOf returns what a strategy learns of a run.
-func (h *hunt) lessonOf(a worker.Answer) search.Seen {
+func (h *hunt) lessonOf(a trial.Answer) search.Seen {
 	out := a.Outcome
 	seen := search.Seen{Events: out.Events, Ops: out.Ops, Ready: clock.Span(out.Start.ReadyNS), Marks: out.Marks, States: a.States, Points: points(out.Records)}
 	for _, c := range out.CrashPoints {

@@ -31,6 +31,30 @@ type sharedRun struct {
 	Attempts []recorded.Property `json:"attempts,omitempty"`
 }
 
+// repeat is set in a seed that has judged the failure of an observing run. All seeds of a root have that same run, so a
+// summary counts it with the first of them, and takes each later one without it.
+type repeat[T any] struct {
+	Name    string `json:"name"`
+	Without T      `json:"without"`
+}
+
+// repeatIn returns nil unless a seed has repeated an observing run. Those come after all of its own runs.
+func (c *Config) repeatIn(runs []judgedRun, whole seedResult, observed []observation) *repeat[seedResult] {
+	i := slices.IndexFunc(runs, func(run judgedRun) bool { return run.repeats != "" })
+	if i < 1 {
+		return nil
+	}
+	r := &repeat[seedResult]{Name: "repeat of " + whole.Outcome.Scenario, Without: c.merge(runs[:i])}
+	for _, run := range runs[i:] {
+		r.Name += run.repeats
+	}
+	r.Without.Shared = whole.Shared
+	for _, o := range observed {
+		r.Without.addWrites(o)
+	}
+	return r
+}
+
 // addObserved adds an observing run to the result of a seed. The seed has repeated one with a finding to report, unless it had
 // failed by then. If it has not failed even so, a warning quotes that finding.
 func (c *Config) addObserved(r *seedResult, o observation) {

@@ -17,14 +17,15 @@ import (
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // judgedRun is a run of a seed.
 type judgedRun struct {
-	worker.Answer
+	trial.Answer
 	Plan    *scenarios.Plan `json:"plan,omitempty"`    // nil if the worker has drawn it from the seed
 	Pattern string          `json:"pattern,omitempty"` // whose own run it is
+	repeats string          // names the observing run that it repeats, if any
 }
 
 // seedResult is what a hunt counts of a seed. One run stands for it: the one with a finding to report, or else the first.
@@ -40,7 +41,8 @@ type seedResult struct {
 	// Later are the runs that have failed after the one that stands for the seed: see goesOn.
 	Later []judgedRun `json:"later,omitempty"`
 	// First is set if a further run stands for the seed. A strategy learns from the run that it has asked for.
-	First *worker.Answer `json:"first,omitempty"`
+	First  *trial.Answer       `json:"first,omitempty"`
+	Repeat *repeat[seedResult] `json:"repeat,omitempty"`
 }
 
 // decides reports whether a seed needs no run after this one.
@@ -54,10 +56,17 @@ func (c *Config) decides(run judgedRun, isFirst bool) bool {
 
 // goesOn reports whether a seed gets its other runs although this one has decided it. A mistake that fails most first runs would
 // otherwise hide those that only a pattern's own run finds.
-func (c *Config) goesOn(s *scenarios.Scenario, run judgedRun) bool {
+func (c *Config) goesOn(of trial.Profile, run judgedRun) bool {
 	findings := run.Outcome.Findings()
-	isWanted := c.KeepGoing && c.Wanted == "" && len(c.Expected[s.Name]) == 0 && slices.ContainsFunc(findings, isOwnBug)
-	return isWanted && s.HasGuests() && !expensive(s, run.Plan) && run.untested() == nil && !slices.ContainsFunc(findings, needsWatchdog)
+	switch {
+	case !c.KeepGoing || c.Wanted != "" || len(c.Expected[of.Name]) > 0: // the user wants one finding, or a particular one
+		return false
+	case run.untested() != nil:
+		return false
+	case of.With(run.Plan).Costly || slices.ContainsFunc(findings, needsWatchdog): // each further run would take seconds
+		return false
+	}
+	return slices.ContainsFunc(findings, isOwnBug)
 }
 
 // reports says whether the hunt reports a finding of a scenario, and does not only count it.
@@ -82,7 +91,7 @@ func (c *Config) merge(runs []judgedRun) seedResult {
 	if i := c.standing(runs); i > 0 {
 		r.judgedRun, r.First, others = runs[i], &runs[0].Answer, slices.Concat(runs[:i], runs[i+1:])
 	}
-	out := *r.Outcome // the pool may keep the original for an audit
+	out := *r.Outcome // the runner may keep the original for an audit
 	out.Warnings, r.Outcome = slices.Clip(out.Warnings), &out
 	for _, other := range others {
 		out.WallNS, r.CPU = out.WallNS+other.Outcome.WallNS, r.CPU+other.CPU

@@ -11,8 +11,8 @@ import (
 
 // checkSetup returns the set-up error that a run shows, which ends the hunt. A mistaken call or load does not disprove what
 // another run has found, so after a finding it is only a warning.
-func (h *hunt) checkSetup(j job, o *outcome.Outcome) error {
-	name := j.scenario.Name
+func (h *hunt) checkSetup(j job, run judgedRun) error {
+	name, o := j.first.Of.Name, run.Outcome
 	if err := h.blameCalls(name, o); err != nil {
 		return err
 	}
@@ -23,11 +23,11 @@ func (h *hunt) checkSetup(j job, o *outcome.Outcome) error {
 	if onlyLoad {
 		h.loadsChecked = append(h.loadsChecked, name)
 	}
-	q := h.request(j.scenario, j.seed)
-	if j.plan != nil && (o.DiedAtStart || o.NothingReadBack || onlyLoad) {
-		q.Plan = j.plan.Compact()
+	t := h.trialOf(j.first.Of, j.seed)
+	if run.Plan != nil && (o.DiedAtStart || o.NothingReadBack || onlyLoad) {
+		t.Plan = run.Plan.Compact()
 	}
-	err := h.Pool.CheckSetup(q, o)
+	err := h.runner.CheckSetup(t, o)
 	var e *history.SetupError
 	if !errors.As(err, &e) || !slices.ContainsFunc(h.seen, h.unexpected) {
 		return err

@@ -8,16 +8,18 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 func TestAMistakenCallHidesNoConfirmedLoss(t *testing.T) {
 	s, end := &scenarios.Scenario{Name: "store"}, &history.End{}
 	h := &hunt{seen: []Found{{Scenario: s, Outcome: &outcome.Outcome{History: &history.Log{End: end}}}}}
-	mistaken := &outcome.Outcome{Setup: &history.SetupError{Kind: history.ImpossibleAck}}
-	require.Error(t, h.checkSetup(job{scenario: s}, mistaken), "the same mistake may have caused the earlier loss")
+	j, mistaken := job{first: trial.Trial{Of: trial.ProfileOf(s)}}, judgedRun{}
+	mistaken.Outcome = &outcome.Outcome{Setup: &history.SetupError{Kind: history.ImpossibleAck}}
+	require.Error(t, h.checkSetup(j, mistaken), "the same mistake may have caused the earlier loss")
 
 	end.LossConfirmed = true
-	require.NoError(t, h.checkSetup(job{scenario: s}, mistaken))
+	require.NoError(t, h.checkSetup(j, mistaken))
 	require.Len(t, h.summary.Warnings, 1)
 }
 

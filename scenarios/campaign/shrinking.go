@@ -1,8 +1,6 @@
 package campaign
 
 import (
-	"cmp"
-	"context"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -10,11 +8,10 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -27,8 +24,8 @@ type shrinking struct {
 	ahead       *lookahead                     // nil if candidates run one at a time
 	best        *outcome.Outcome               // of the last candidate that showed the finding
 	smallest    atomic.Pointer[scenarios.Plan] // that candidate, or the original
-	err         error                          // the first of the pool
-	kept        candidateRuns
+	err         error                          // the first of the runner; it ends the search
+	passed      map[string]bool                // the compact plans without faults that do not show the finding; later passes ask for them again
 
 	keep      clues.Premises
 	liveness  bool // the finding is that something never happens
@@ -37,35 +34,31 @@ type shrinking struct {
 }
 
 // shrink sets f.Plan to the smallest plan that it finds from f.Original. It returns the run of that plan, or nil if that is the original.
-func (t Triager) shrink(ctx context.Context, f *Found, signature string) (*outcome.Outcome, error) {
-	s := &shrinking{Triager: t, found: f, signature: signature}
-	s.kept = candidateRuns{controls: map[string]*outcome.Outcome{}, timetables: map[string]caveats.Timetable{}}
+func (t Triager) shrink(f *Found, signature string) (*outcome.Outcome, error) {
+	s := &shrinking{Triager: t, found: f, signature: signature, passed: map[string]bool{}}
 	s.smallest.Store(f.Original)
 	s.originalRun = sync.OnceValue(s.runOriginal)
 	s.keep, s.liveness = s.knownPremises()
-	s.ofClients = realProcesses(f.Scenario) && !f.Original.GuestServers && !t.onApache
-	fails := func(c *scenarios.Plan) bool { return ctx.Err() == nil && s.affordable() && s.fails(c) }
+	s.ofClients = f.of.Processes && !f.Original.GuestServers && !t.onApache
+	fails := func(c *scenarios.Plan) bool { return s.affordable() && s.fails(c) }
 	f.shrunkTo(f.Original)
 	start := f.Original
 	if s.clues == nil { // otherwise the guesses name them
 		start = s.nameRequests(fails)
 	}
-	start = s.nameDelays(ctx, start)
+	start = s.nameDelays(start)
 	search := func() *scenarios.Plan { return s.searchAhead(start, fails) }
 	f.Plan = search()
-	if ctx.Err() == nil {
-		f.Plan = s.keepPremises(s.dropUnfired(f.Plan, s.fails), fails, search)
-	}
-	if s.err == nil && ctx.Err() == nil {
+	f.Plan = s.keepPremises(s.dropUnfired(f.Plan, s.fails), fails, search)
+	if s.err == nil {
 		s.anchor(fails)
 	}
-	if ctx.Err() != nil {
+	if s.err != nil {
 		f.Notes = append(f.Notes, "Shrinking was stopped early; zoobreak shrink continues it.")
 	} else if len(f.Plan.Faults) > fewFaults && f.Runs > 0 && t.budget != nil && !s.affordable() {
 		f.Notes = append(f.Notes, "Shrinking has spent its budget, and fewer faults may be enough. To search longer, give the plan to zoobreak shrink, or set ZOOBREAK_SHRINK to a number of runs.")
 	}
 	f.shrunkTo(f.Plan)
-	s.shareControl(f.Plan)
 	return s.best, s.err
 }
 
@@ -75,9 +68,10 @@ func (s *shrinking) searchAhead(start *scenarios.Plan, fails func(*scenarios.Pla
 	if !s.Quick {
 		return s.search(start, fails, runs)
 	}
-	s.ahead = newLookahead(s.Pool.Size(), runs, s.run, func(fails func(*scenarios.Plan) bool, runs int) { s.search(start, fails, runs) })
+	s.ahead = &lookahead{width: min(s.runner.Size(), maxAhead), budget: runs, begin: s.begin}
+	s.ahead.search = func(fails func(*scenarios.Plan) bool, runs int) { s.search(start, fails, runs) }
 	p := s.search(start, fails, runs)
-	s.ahead.wait()
+	s.ahead.running.Wait()
 	s.ahead = nil
 	return p
 }
@@ -131,30 +125,30 @@ func (s *shrinking) hasTriesLeft() bool {
 
 // fails runs a candidate, and reports whether it shows the finding.
 func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
-	f, run := s.found, s.run
+	f := s.found
 	if s.ahead != nil {
-		run = s.ahead.outcome
-		defer func() { s.ahead.answer(shown) }()
+		defer func() { s.ahead.answers = append(s.ahead.answers, shown) }()
 	}
-	if s.isControl(c) && s.kept.controls[string(c.Compact())] != nil {
+	if s.err != nil || s.isControl(c) && s.passed[string(c.Compact())] {
+		return false
+	}
+	if s.ahead != nil {
+		s.ahead.beginFrom(c)
+	}
+	out, err := s.run(c)
+	if s.err = err; err != nil {
 		return false
 	}
 	f.Runs++
-	out, err := run(c)
-	if err != nil {
-		s.err = cmp.Or(s.err, err)
-		return false
-	}
-	s.budget.Spend(effort.Of(out))
 	finding, shown := out.Find(s.signature)
 	shown = shown && (finding.Signature == s.signature || finding.Signature == s.finestSignature()) && !s.lacksPeer(c, finding)
 	shown = shown && !s.gainsCause(finding) && showsAll(out, s.keeps) && !s.losesWrites(out) && !s.movesAssertion(finding)
-	shown = shown && !s.changesBlame(s.request(c), out) && !s.slides(out, finding)
+	shown = shown && !s.changesBlame(s.trialOf(c), out) && !s.slides(out, finding)
 	if shown {
 		s.best = out
 		s.smallest.Store(c)
 	} else if s.isControl(c) && out.Events > 0 {
-		s.kept.controls[string(c.Compact())] = out
+		s.passed[string(c.Compact())] = true
 	}
 	if shown && reports.Size(c.Size()) != f.Shrinking[len(f.Shrinking)-1].Size {
 		f.shrunkTo(c)
@@ -195,7 +189,7 @@ func (s *shrinking) anchor(fails func(*scenarios.Plan) bool) {
 	out := s.best
 	if out == nil || out.History == nil {
 		f.Runs++
-		out, s.err = s.Pool.Run(worker.Request{Scenario: f.Scenario.Name, Plan: f.Plan.JSON(), History: true})
+		out, s.err = s.runner.Outcome(f.of.Trial(trial.Inspect, f.Plan, trial.History))
 	}
 	if s.err == nil && out.History != nil { // a worker that crashes leaves none
 		f.Plan = scenarios.Anchor(f.Plan, out.History, fails, s.Runs-f.Runs)

@@ -2,13 +2,12 @@ package campaign
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -18,7 +17,7 @@ const delayRuns = 40
 func isSlowThread(c fault.Clause) bool { return c.Kind == fault.SlowThread }
 
 // nameDelays replaces the slow threads that a plan draws by the few delays that matter, and adapts the clues to that plan.
-func (s *shrinking) nameDelays(ctx context.Context, p *scenarios.Plan) *scenarios.Plan {
+func (s *shrinking) nameDelays(p *scenarios.Plan) *scenarios.Plan {
 	if !slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return isSlowThread(c) && c.Point == "" }) {
 		return p
 	}
@@ -34,7 +33,7 @@ func (s *shrinking) nameDelays(ctx context.Context, p *scenarios.Plan) *scenario
 	search.fails = func(faults []fault.Clause) bool {
 		c := *p
 		c.Faults = faults
-		if ctx.Err() != nil || s.found.Runs >= limit || c.Validate() != nil || !s.fails(&c) {
+		if s.found.Runs >= limit || c.Validate() != nil || !s.fails(&c) {
 			return false
 		}
 		best = &c
@@ -54,7 +53,7 @@ func (s *shrinking) cluesOf(p *scenarios.Plan) *clues.Run {
 		return nil
 	}
 	s.found.Runs++
-	out, err := s.Pool.Run(worker.Request{Scenario: s.found.Scenario.Name, Plan: p.JSON(), History: true})
+	out, err := s.runner.Outcome(s.found.of.Trial(trial.Inspect, p, trial.History))
 	s.err = cmp.Or(s.err, err)
 	if err != nil {
 		return nil

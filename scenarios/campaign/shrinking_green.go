@@ -23,7 +23,7 @@ func (s *shrinking) lacksPeer(c *scenarios.Plan, finding outcome.Finding) bool {
 	isPeer := func(client int) bool {
 		return !slices.Contains(original.Idle, client) && !slices.ContainsFunc(original.Ops, func(op workloads.Op) bool { return op.Client == client })
 	}
-	return realProcesses(s.found.Scenario) && slices.Contains(dependOnPeers, finding.Checker) && slices.ContainsFunc(c.Idle, isPeer)
+	return s.found.of.Processes && slices.Contains(dependOnPeers, finding.Checker) && slices.ContainsFunc(c.Idle, isPeer)
 }
 
 // lacksWorkload reports whether a candidate has lost all operations on the servers under test.

@@ -12,7 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // A user's program may rely on the test's duration, its other clients and its operations. Some such premises are known before shrinking.
@@ -22,7 +22,7 @@ import (
 // knownPremises looks at the original run. It also says whether the finding is one of liveness.
 func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
 	scenario := s.found.Scenario
-	if !scenario.HasGuests() || s.Runs == 0 {
+	if s.Runs == 0 {
 		return keep, false
 	}
 	out := s.originalRun()
@@ -39,7 +39,7 @@ func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
 
 // keepPremises returns a plan that passes the control. Search shrinks the original anew, under the premises that are then known.
 func (s *shrinking) keepPremises(p *scenarios.Plan, fails func(*scenarios.Plan) bool, search func() *scenarios.Plan) *scenarios.Plan {
-	for s.err == nil && s.found.Scenario.HasGuests() && s.best != nil {
+	for s.err == nil && s.found.of.Guests && s.best != nil {
 		keep := s.neededPremises(p)
 		if keep == s.keep {
 			break
@@ -108,18 +108,14 @@ func (s *shrinking) isInvariant(faultFree *outcome.Outcome) bool {
 	return shown && finding.Property != nil
 }
 
-// withoutFaults makes the same request as compareOutput, which then needs no run of real processes.
+// withoutFaults keeps the history of real processes, so that compareOutput needs no run.
 func (s *shrinking) withoutFaults(p *scenarios.Plan) *outcome.Outcome {
-	control := controlOf(p)
-	if out := s.kept.controls[string(control.Compact())]; out != nil {
+	control := s.found.of.Trial(trial.Premise, trial.WithoutFaults(p), 0)
+	if out := s.runner.Recall(control).Outcome; out != nil {
 		return out
 	}
-	ofProcesses := realProcesses(s.found.Scenario)
-	run := s.Pool.Run
-	if ofProcesses {
-		run = s.replays.once(run)
-	}
-	out, err := run(worker.Request{Scenario: s.found.Scenario.Name, Plan: control.JSON(), History: ofProcesses})
+	control.Keep = trial.History.If(s.found.of.Processes)
+	out, err := s.runner.Outcome(control)
 	if err != nil {
 		s.err = cmp.Or(s.err, err)
 		return &outcome.Outcome{}

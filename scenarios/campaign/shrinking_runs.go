@@ -6,70 +6,54 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
-	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
-
-// candidateRuns is what a search keeps of its runs, by their compact plans.
-type candidateRuns struct {
-	// controls have no faults, and do not show the finding. Later passes, the premises and the report all ask for them again.
-	controls map[string]*outcome.Outcome
-
-	mu         sync.Mutex // candidates run ahead
-	timetables map[string]caveats.Timetable
-}
 
 func hasFaults(p *scenarios.Plan) bool { return len(p.Faults)+len(p.Lasting) > 0 }
 
-// controlOf returns a plan without its faults.
-func controlOf(p *scenarios.Plan) *scenarios.Plan {
-	control := *p
-	control.Faults, control.Lasting = []fault.Clause{}, nil
-	return &control
-}
-
+// isControl reports whether a candidate asks if a user's programs fail without any fault.
 func (s *shrinking) isControl(c *scenarios.Plan) bool {
-	return s.found.Scenario.HasGuests() && !hasFaults(c) && hasFaults(s.smallest.Load())
+	return s.found.of.Guests && !hasFaults(c) && hasFaults(s.smallest.Load())
 }
 
-func (s *shrinking) request(c *scenarios.Plan) worker.Request {
-	q := worker.Request{Scenario: s.found.Scenario.Name, Plan: c.JSON(), HistoryOfFailure: len(s.unlike) > 0}
-	if realProcesses(s.found.Scenario) {
-		q.HistoryOfFailure, q.Shared = true, sharedTime(s.smallest.Load(), c)
-		if s.ofClients && len(c.Faults) == 1 { // most guesses are the run without faults until theirs begins
-			q.Shared = max(q.Shared, sharedTime(controlOf(c), c).Truncate(time.Second))
-		}
-		q.History = s.ofClients && s.isControl(c) // see shareControl; that of servers is too large to keep
+func (s *shrinking) trialOf(c *scenarios.Plan) trial.Trial {
+	of := s.found.of
+	t := of.Trial(trial.Shrink, c, of.Timeline|trial.HistoryOfFailure.If(len(s.unlike) > 0))
+	t.Keep |= trial.Timetable.If(!hasFaults(c) || c.AimsAtZooKeeper != s.found.Original.AimsAtZooKeeper)
+	t.Keep |= trial.History.If(s.ofClients && s.isControl(c)) // the report needs it too; that of servers is too large to keep
+	if of.Processes {
+		t.Shared = sharedTime(s.smallest.Load(), c)
 	}
-	return q
+	if s.ofClients && len(c.Faults) == 1 { // most guesses are the run without faults until theirs begins
+		t.Shared = max(t.Shared, sharedTime(trial.WithoutFaults(c), c).Truncate(time.Second))
+	}
+	return t
+}
+
+// isFutile reports whether the result of a candidate would not matter.
+func (s *shrinking) isFutile(c *scenarios.Plan) bool {
+	finding, known := s.seenFinding()
+	return known && s.lacksPeer(c, finding) || s.lacksWorkload(c)
 }
 
 func (s *shrinking) run(c *scenarios.Plan) (*outcome.Outcome, error) {
-	if finding, known := s.seenFinding(); known && s.lacksPeer(c, finding) || s.lacksWorkload(c) { // its result would not matter
+	if s.isFutile(c) {
 		return &outcome.Outcome{}, nil
 	}
-	q := s.request(c)
-	private.Of(&q).Timetable = !hasFaults(c) || c.AimsAtZooKeeper != s.found.Original.AimsAtZooKeeper
-	a, err := s.Pool.Ask(q)
-	if t := private.Of(&a).Timetable; t != nil {
-		s.kept.mu.Lock()
-		defer s.kept.mu.Unlock()
-		s.kept.timetables[string(c.Compact())] = t
+	return s.runner.Outcome(s.trialOf(c))
+}
+
+func (s *shrinking) begin(c *scenarios.Plan, running *sync.WaitGroup) {
+	if !s.isFutile(c) {
+		s.runner.Begin(s.trialOf(c), running)
 	}
-	return a.Outcome, err
 }
 
 // timetableOf implements clues.Run.Requests.
 func (s *shrinking) timetableOf(plan []byte) caveats.Timetable {
-	if s.ahead != nil {
-		s.ahead.await(plan)
-	}
-	s.kept.mu.Lock()
-	defer s.kept.mu.Unlock()
-	return s.kept.timetables[string(plan)]
+	return s.runner.Recall(trial.Trial{Purpose: trial.Shrink, Of: s.found.of, Source: trial.Source{Plan: plan}, Keep: trial.Timetable}).Timetable
 }
 
 // runOriginal returns the run of the original plan, which is empty if it cannot be made. If no hunt has made it, it gives the clues too.
@@ -77,20 +61,10 @@ func (s *shrinking) runOriginal() *outcome.Outcome {
 	if known := cmp.Or(s.seen, s.first); known != nil {
 		return known
 	}
-	q := s.request(s.found.Original)
-	private.Of(&q).Clues = true
-	a, err := s.Pool.Ask(q)
+	x, err := s.runner.Run(s.found.of.Trial(trial.Inspect, s.found.Original, s.found.of.Timeline|trial.Clues))
 	if err != nil {
 		return &outcome.Outcome{}
 	}
-	s.clues = a.Clues
-	return a.Outcome
-}
-
-// shareControl saves the report its run of a plan without faults, if the search has made that.
-func (s *shrinking) shareControl(p *scenarios.Plan) {
-	control := controlOf(p)
-	if out := s.kept.controls[string(control.Compact())]; out != nil {
-		s.replays.add(worker.Request{Scenario: s.found.Scenario.Name, Plan: control.JSON()}, out)
-	}
+	s.clues = x.Clues
+	return x.Outcome
 }

@@ -18,7 +18,7 @@ type triaged struct{ seen, result Found }
 // siblings returns the results for the earlier findings of the same run, if this one may use them. A hunt that keeps going
 // shrinks each finding by itself, except the anomalies of transactions, of which one cause gives many.
 func (h *hunt) siblings(seen Found) (all []Found) {
-	if !seen.Scenario.HasGuests() || h.KeepGoing && !isAnomaly(seen) {
+	if !seen.of.Guests || h.KeepGoing && !isAnomaly(seen) {
 		return nil
 	}
 	for _, t := range h.triaged {
@@ -42,7 +42,7 @@ func (h *hunt) fromSibling(seen Found) (_ Found, ok bool) {
 		if same && !(&shrinking{found: &seen}).lacksPeer(f.Plan, finding) {
 			f.Finding, f.Variants = finding, seen.Variants
 			f.confirmDefect()
-			if !f.Scenario.Exact() { // only one of the replays is known to show it
+			if !f.of.Exact { // only one of the replays is known to show it
 				f.Reproduced, f.Of = 1, 1
 			}
 			f.noteSharedPlan()
@@ -55,7 +55,7 @@ func (h *hunt) fromSibling(seen Found) (_ Found, ok bool) {
 // otherAnomalies returns the signatures of the anomalies that are siblings of one. Shrinking keeps them, so that one replay
 // serves all.
 func (h *hunt) otherAnomalies(seen Found) (signatures []string) {
-	if !isAnomaly(seen) || !expensive(seen.Scenario, seen.Plan) || !seen.Scenario.Exact() {
+	if !isAnomaly(seen) || !seen.profile().Costly || !seen.of.Exact {
 		return nil
 	}
 	for _, f := range h.seen {

@@ -13,6 +13,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -48,14 +50,14 @@ const redraws = 100
 // little: any call that a program gains or loses moves all that follows, mended or not. Nor does the shape of its run tell, which a
 // mend changes as well.
 func (r *Repro) Recurs(ctx context.Context, pool *worker.Pool) (variant *scenarios.Plan, runs int, err error) {
-	return recurs(ctx, pool.Run, r.Plan, r.Signature)
+	return recurs(runnerOf(ctx, pool), trial.Profile{Name: r.Plan.Scenario}, r.Plan, r.Signature)
 }
 
-func recurs(ctx context.Context, run runFunc, saved *scenarios.Plan, signature string) (variant *scenarios.Plan, runs int, err error) {
-	for runs < redraws && ctx.Err() == nil {
+func recurs(r *lab.Runner, of trial.Profile, saved *scenarios.Plan, signature string) (variant *scenarios.Plan, runs int, err error) {
+	for runs < redraws {
 		runs++
 		p := redrawn(saved, 0, uint64(runs))
-		out, err := run(worker.Request{Scenario: p.Scenario, Plan: p.JSON()})
+		out, err := r.Outcome(of.Trial(trial.Neighbor, p, 0))
 		if err != nil {
 			return nil, runs, fmt.Errorf("with other latencies: %w", err)
 		}
@@ -63,7 +65,7 @@ func recurs(ctx context.Context, run runFunc, saved *scenarios.Plan, signature s
 			return p, runs, nil
 		}
 	}
-	return nil, runs, ctx.Err()
+	return nil, runs, nil
 }
 
 // NotAccepted returns the findings of a run that fail it.

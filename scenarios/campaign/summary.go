@@ -62,6 +62,8 @@ type Summary struct {
 	Endings outcome.Endings `json:"endings,omitempty"`
 	// Stopped says why the hunt left seeds or time unused. It is empty if it did not, or was interrupted.
 	Stopped StopReason `json:"stopped,omitempty"`
+	// LeftOut are the seeds of its shard that the hunt was to run, and has no result of. A hunt for a time lists none after its last.
+	LeftOut []Range `json:"left_out,omitempty"`
 	// Seeds has the first seeds that showed each signature.
 	Seeds map[string][]scenarios.Seed `json:"seeds,omitempty"`
 	// Patterns counts the runs and findings of each pattern of faults.
@@ -145,6 +147,14 @@ func (s *Summary) count(x Run) {
 
 // add counts a run. A finding of an accepted rule is counted as such, and does not fail it.
 func (s *Summary) add(x Run, accept []string) {
+	if r := x.Repeat; r != nil {
+		if s.shared[r.Name] {
+			wall, cost := x.WallNS, x.Cost
+			x = r.Without
+			x.WallNS, x.Cost = wall, cost
+		}
+		s.shared[r.Name] = true
+	}
 	own := s.tallyOf(x.Scenario)
 	accept = verdict.BesideExpected(accept, own.expected...)
 	own.counts.count(x)

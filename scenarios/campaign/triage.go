@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -16,6 +15,8 @@ import (
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -31,30 +32,21 @@ type Triager struct {
 	// Progress, if set, is called after each run of shrinking, with the size of the best plan so far.
 	Progress func(reports.ShrinkStep)
 
-	seen    *outcome.Outcome // of the plan that is triaged, if a hunt has run it and it has real processes
-	first   *outcome.Outcome // likewise, but of any plan; a replay need not agree with it
-	replays *replayMemo
-	keeps   []string       // the signatures that a shrunk plan must show too
-	unlike  []traits       // the variants from which its failure must differ
-	clues   *clues.Run     // of the plan that is triaged; may be nil
-	budget  *effort.Budget // if set, it limits shrinking too, which then leaves out the costly passes
+	runner *lab.Runner
+	seen   *outcome.Outcome // of the plan that is triaged, if a hunt has run it and it has real processes
+	first  *outcome.Outcome // likewise, but of any plan; a replay need not agree with it
+	keeps  []string         // the signatures that a shrunk plan must show too
+	unlike []traits         // the variants from which its failure must differ
+	clues  *clues.Run       // of the plan that is triaged; may be nil
+	budget *effort.Budget   // if set, it limits shrinking too, which then leaves out the costly passes
 
 	onApache bool // the clients are those of Apache's servers
 }
 
-// expensive reports whether a run takes a large part of a second, as with real servers or real processes. The plan may be nil.
-func expensive(s *scenarios.Scenario, p *scenarios.Plan) bool {
-	return p != nil && p.GuestServers || s.Service != nil && len(s.Service.Roles) > 0 || realProcesses(s)
-}
-
-// triage shrinks a finding and confirms the result, unless time has run out or each run would take seconds.
-func (h *hunt) triage(ctx context.Context, seen Found) (Found, error) {
-	return h.triageWith(ctx, seen, func(*Triager) {})
-}
-
-func (h *hunt) triageWith(ctx context.Context, seen Found, adjust func(*Triager)) (f Found, err error) {
+// triage shrinks a finding and confirms the result, unless each run would take seconds. After a halt it returns the best plan so far.
+func (h *hunt) triage(seen Found, adjust func(*Triager)) (f Found, err error) {
 	if seen.Plan == nil {
-		if seen.Plan, err = h.draw(seen.Scenario, seen.Seed); err != nil {
+		if seen.Plan, err = h.draw(seen.of, seen.Seed); err != nil {
 			return f, err
 		}
 	}
@@ -62,22 +54,20 @@ func (h *hunt) triageWith(ctx context.Context, seen Found, adjust func(*Triager)
 	if shared, ok := h.fromSibling(seen); ok {
 		return shared, nil
 	}
-	if errors.Is(ctx.Err(), context.DeadlineExceeded) || costly(seen.Finding) || interrupted(ctx, seen.Scenario) {
+	if costly(seen.Finding) {
 		return seen, nil
 	}
 	t := h.triager(seen)
 	adjust(&t)
-	f, err = t.Triage(ctx, seen.Scenario, seen.Plan, seen.Finding.Signature)
-	if stopped(err) {
-		return seen, nil
-	}
+	f, err = t.triage(seen.profile(), seen.Plan, seen.Finding.Signature)
+	err = h.forgiveHalt(err, "")
 	if err == nil && f.Unconfirmed() && f.Outcome != nil {
 		err = properties.StateBetween(seen.Outcome, f.Outcome)
 	}
 	if f.Finding.Signature == "" { // no replay showed it, which tier A allows
 		f.Finding = seen.Finding
 	}
-	if realProcesses(seen.Scenario) && f.Unconfirmed() { // its replays all differ from the hunt's run, and only that has a timeline of it
+	if f.isRefuted() { // its replays all differ from the hunt's run, and only that has a timeline of it
 		f.Outcome, f.Mismatches, f.OnlyWithFaults = seen.Outcome, f.Of, nil
 	}
 	f.Outcome = cmp.Or(f.Outcome, seen.Outcome) // there may have been no time for a replay
@@ -91,9 +81,9 @@ func (h *hunt) triageWith(ctx context.Context, seen Found, adjust func(*Triager)
 
 // triager decides how many runs a finding is worth.
 func (h *hunt) triager(seen Found) Triager {
-	t := Triager{Pool: h.Pool, Runs: h.Shrink, Replays: h.Confirm, Quick: expensive(seen.Scenario, seen.Plan), Progress: h.Listen.Shrinking}
-	if realProcesses(seen.Scenario) {
-		t.seen, t.replays = seen.Outcome, &h.replays
+	t := Triager{runner: h.runner, Runs: h.Shrink, Replays: h.Confirm, Quick: seen.profile().Costly, Progress: h.Listen.Shrinking}
+	if seen.profile().Processes {
+		t.seen = seen.Outcome
 	}
 	if seen.Plan.GuestServers {
 		t.Enough = 3
@@ -105,8 +95,8 @@ func (h *hunt) triager(seen Found) Triager {
 	case h.KeepGoing || !h.secondary(seen):
 	case t.budget != nil && (h.looksPast(seen.Finding) || len(h.siblings(seen)) > 0 || !t.budget.Allows(effort.Shrinking)):
 		t.Runs, t.Replays = 0, min(t.Replays, 1)
-	case t.Quick:
-		t.Runs /= 10 // enough to remove most faults
+	default:
+		t.Runs /= seen.allowance().secondaryShare
 	}
 	if seen.Finding.Rule == programs.BusyLoop { // each run that loops takes a third of a second of real time
 		t.Runs, t.Replays = min(t.Runs, 40), min(t.Replays, 5)
@@ -135,114 +125,48 @@ func TriageUntil(ctx context.Context, pool *worker.Pool, s *scenarios.Scenario, 
 // ends, it returns the best plan so far. If ctx was canceled, that plan is still replayed once for its timeline, unless it has
 // real processes: their failing runs keep their history.
 func (t Triager) Triage(ctx context.Context, s *scenarios.Scenario, p *scenarios.Plan, signature string) (Found, error) {
-	if realProcesses(s) {
-		t.Enough = processReplays
+	t.runner = runnerOf(ctx, t.Pool)
+	f, err := t.triage(trial.ProfileOf(s), p, signature)
+	if trial.HaltOf(err)&(trial.Interrupted|trial.OutOfTime) != 0 {
+		err = nil
 	}
-	reusing := t.Pool.Isolation(s.Name) == nil
-	f, err := t.shrinkAndConfirm(ctx, s, p, signature)
-	if isolation := t.Pool.Isolation(s.Name); isolation != nil {
+	return f, err
+}
+
+func (t Triager) triage(of trial.Profile, p *scenarios.Plan, signature string) (Found, error) {
+	defer t.runner.Forget(trial.Shrink)
+	reusing := t.runner.Isolation(of.Name) == nil
+	f, err := t.shrinkAndConfirm(of, p, signature)
+	if isolation := t.runner.Isolation(of.Name); isolation != nil {
 		// Shrinking has relied on reused workers, which differ. It cannot do better if not even the original plan shows the finding.
-		hopeless := realProcesses(s) && f.Unconfirmed()
-		if reusing && isolation.Unaudited > 0 && err == nil && ctx.Err() == nil && !hopeless {
-			f, err = t.shrinkAndConfirm(ctx, s, p, signature)
+		if reusing && isolation.Unaudited > 0 && err == nil && !f.isRefuted() {
+			f, err = t.shrinkAndConfirm(of, p, signature)
 		}
 		f.Notes = append(f.Notes, "Each run had its own process: "+isolation.Reason+".")
 	}
-	if err == nil && ctx.Err() == nil {
-		f.findCause(t.Pool, t.replays)
+	if err == nil {
+		f.explain(t.runner)
 	}
 	return f, err
 }
 
-func (t Triager) shrinkAndConfirm(ctx context.Context, s *scenarios.Scenario, p *scenarios.Plan, signature string) (Found, error) {
-	f := Found{Scenario: s, Original: p, Of: t.Replays}
-	best, err := t.shrink(ctx, &f, signature)
-	if err != nil && !errors.Is(err, worker.ErrInterrupted) && !interrupted(ctx, s) { // Ctrl-C also ends a checker
-		return f, fmt.Errorf("shrinking: %w", err)
-	}
-	if err = t.confirm(ctx, &f, signature, cmp.Or(best, t.seen)); f.Of == 0 && best != nil {
+// shrinkAndConfirm replays the best plan even if an error has ended shrinking, because that may be an interrupt.
+func (t Triager) shrinkAndConfirm(of trial.Profile, p *scenarios.Plan, signature string) (Found, error) {
+	t.runner = t.runner.Paying(t.budget)
+	f := Found{Scenario: of.Scenario, of: of, Original: p, Of: t.Replays}
+	best, shrinking := t.shrink(&f, signature)
+	err := t.confirm(&f, signature, cmp.Or(best, t.seen))
+	if f.Of == 0 && best != nil {
 		f.Outcome = best
 		f.Finding, _ = best.Find(signature)
 	}
-	if err == nil && f.Unconfirmed() && !bytes.Equal(f.Plan.JSON(), p.JSON()) { // shrinking was misled by a run that does not repeat
+	if f.Unconfirmed() && !bytes.Equal(f.Plan.JSON(), p.JSON()) { // shrinking was misled by a run that does not repeat
 		f.Plan, f.Outcome, f.Of, f.Mismatches = p, nil, t.Replays, 0
 		f.shrunkTo(p)
-		err = t.confirm(ctx, &f, signature, t.seen)
+		err = t.confirm(&f, signature, t.seen)
+	}
+	if shrinking != nil {
+		return f, fmt.Errorf("shrinking: %w", shrinking)
 	}
 	return f, err
-}
-
-// Unconfirmed reports whether the plan was replayed, and never showed the finding in a new process.
-func (f *Found) Unconfirmed() bool { return f.Of > 0 && f.Reproduced == 0 }
-
-// confirm replays the plan, in new processes and with its history until one replay shows the finding. In a deterministic
-// scenario every replay must have the digest of the first. Real processes are also compared with a run that may have started from
-// a snapshot, so that a difference turns snapshots off. That is the earlier run of the plan, or without one the second replay.
-func (t Triager) confirm(ctx context.Context, f *Found, signature string, earlier *outcome.Outcome) error {
-	q := worker.Request{Scenario: f.Scenario.Name, Plan: f.Plan.JSON()}
-	var first *outcome.Outcome
-	for i := 0; i < f.Of; i++ {
-		late := errors.Is(ctx.Err(), context.DeadlineExceeded) || ctx.Err() != nil && i > 0 || interrupted(ctx, f.Scenario)
-		compared := i == 1 && realProcesses(f.Scenario) && earlier != nil && isSameRun(earlier, first)
-		if late || i > 0 && (i == t.Enough || compared) && f.Reproduced == i {
-			f.Of = i
-			return nil
-		}
-		run := t.Pool.Run
-		if q.History, q.Trace = f.Reproduced == 0, f.Reproduced == 0; q.History && (i != 1 || !realProcesses(f.Scenario)) {
-			run = t.Pool.RunFresh
-		}
-		if i == 0 {
-			run = t.withCallSites(f.Scenario, earlier, t.replays.once(run))
-		}
-		q.CallSites = q.History
-		out, err := run(q)
-		if err == nil && i == 0 && realProcesses(f.Scenario) && earlier != nil && !interrupted(ctx, f.Scenario) {
-			_, err = t.auditIfDifferent(q, earlier, out)
-		}
-		if errors.Is(err, worker.ErrInterrupted) || interrupted(ctx, f.Scenario) {
-			f.Of = i
-			return nil
-		}
-		if err != nil {
-			return fmt.Errorf("confirming: %w", err)
-		}
-		first = cmp.Or(first, out)
-		if f.Scenario.Exact() && !worker.Agree(first, out) {
-			if f.Mismatches++; f.Scenario.HasGuests() {
-				if out, err = t.auditIfDifferent(q, out, first); err != nil {
-					return fmt.Errorf("confirming: %w", err)
-				}
-			}
-		}
-		t.budget.Spend(effort.Of(out))
-		f.keep(out, signature)
-		affordable := f.Reproduced == 0 || t.budget.Allows(effort.Sampling) // without one that shows it, no plan is kept
-		if !f.Scenario.Exact() && f.Reproduced < t.Replays && affordable {
-			f.Of = max(f.Of, min(i+2, mostReplays))
-		}
-	}
-	return nil
-}
-
-// auditIfDifferent has the pool audit a run of a reused worker that differs from one in a new process, unless it reuses none
-// any more. It returns the run that counts: what only a reused worker shows is not confirmed.
-func (t Triager) auditIfDifferent(q worker.Request, reused, fresh *outcome.Outcome) (*outcome.Outcome, error) {
-	if worker.Agree(reused, fresh) || t.Pool.Isolation(q.Scenario) != nil {
-		return reused, nil
-	}
-	a, err := t.Pool.Audit(q, reused)
-	return a.Outcome, err
-}
-
-// keep counts a replay. It keeps the first that shows the finding, or else the first of all.
-func (f *Found) keep(out *outcome.Outcome, signature string) {
-	finding, shown := out.Find(signature)
-	f.Outcome = cmp.Or(f.Outcome, out)
-	if !shown {
-		return
-	}
-	if f.Reproduced++; f.Reproduced == 1 {
-		f.Outcome, f.Finding = out, finding
-	}
 }

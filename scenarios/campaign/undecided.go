@@ -7,7 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // Undecided counts the runs that one limit of the simulator has left without a verdict.
@@ -26,7 +26,7 @@ func undecidedOf(j job, o *outcome.Outcome) *Undecided {
 	if !ok {
 		return nil
 	}
-	u := &Undecided{Limit: l, Runs: 1, Scenario: j.scenario.Name, Seed: j.seed}
+	u := &Undecided{Limit: l, Runs: 1, Scenario: j.first.Of.Name, Seed: j.seed}
 	if len(o.Doubts) > 0 {
 		u.Failure = &o.Doubts[0].Finding
 	}
@@ -38,7 +38,7 @@ const hopelessRuns = 3
 
 // noteUndecided announces the first run without a verdict, and counts those that share its reason. Without guests a
 // checker's budget is the usual reason, and the next seed may well be decided.
-func (h *hunt) noteUndecided(s *scenarios.Scenario, o *outcome.Outcome) {
+func (h *hunt) noteUndecided(of trial.Profile, o *outcome.Outcome) {
 	if o.Verdict != outcome.Unknown {
 		return
 	}
@@ -50,7 +50,7 @@ func (h *hunt) noteUndecided(s *scenarios.Scenario, o *outcome.Outcome) {
 	first, firstLimited := h.firstUndecided.Undecided()
 	l, limited := o.Undecided()
 	sameLimit := limited && firstLimited && l.Same(first) && l.Kind != history.SharedConnection // see withoutSharing
-	if sameLimit || !limited && realProcesses(s) && scenarios.Shape(o.Reason) == scenarios.Shape(h.firstUndecided.Reason) {
+	if sameLimit || !limited && of.Processes && scenarios.Shape(o.Reason) == scenarios.Shape(h.firstUndecided.Reason) {
 		h.likeFirst++
 	}
 }
@@ -114,28 +114,20 @@ func limitNotes(o *outcome.Outcome) []string {
 
 // withoutSharing tries a run that a shared connection has left undecided again, with only one of its clients. The seed
 // chooses which. A finding that shows then takes the place of the run.
-func (h *hunt) withoutSharing(j job, a worker.Answer) (job, worker.Answer) {
-	if l, ok := a.Outcome.Undecided(); !ok || l.Kind != history.SharedConnection {
-		return j, a
+func (h *hunt) withoutSharing(j job, run judgedRun) judgedRun {
+	if l, ok := run.Outcome.Undecided(); !ok || l.Kind != history.SharedConnection || run.Plan == nil || run.Plan.Clients < 2 {
+		return run
 	}
-	plan, err := j.plan, error(nil)
-	if plan == nil {
-		plan, err = h.draw(j.scenario, j.seed)
-	}
-	if err != nil || plan.Clients < 2 {
-		return j, a // an error does not cost the run its result; the next run will meet it again
-	}
-	solo := *plan
+	solo := *run.Plan
 	solo.Idle = nil
-	for client := range plan.Clients {
-		if uint64(client) != j.seed.Root%uint64(plan.Clients) {
+	for client := range solo.Clients {
+		if uint64(client) != j.seed.Root%uint64(solo.Clients) {
 			solo.Idle = append(solo.Idle, client+1)
 		}
 	}
-	b, err := h.Pool.Ask(worker.Request{Scenario: j.scenario.Name, Plan: solo.Compact()})
-	if err != nil || len(NotAccepted(b.Outcome, h.Accept)) == 0 {
-		return j, a
+	x, err := h.runner.Run(j.first.Of.Trial(trial.Baseline, &solo, 0))
+	if err != nil || len(NotAccepted(x.Outcome, h.Accept)) == 0 {
+		return run // an error does not cost the run its result; the next run will meet it again
 	}
-	j.plan = &solo
-	return j, b
+	return judgedRun{Answer: x.Answer, Plan: &solo, Pattern: run.Pattern}
 }

@@ -1,7 +1,6 @@
 package campaign
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -19,19 +18,6 @@ import (
 // maxVariants is the most that a signature has, the first finding included.
 const maxVariants = 4
 
-// variantEffort limits the search for the variants of one signature.
-type variantEffort struct {
-	samples int // first runs of seeds that are replayed for their traits
-	shrinks int // of the most novel samples
-}
-
-func effortForVariants(f Found) variantEffort {
-	if expensive(f.Scenario, f.Plan) {
-		return variantEffort{samples: 5, shrinks: 2}
-	}
-	return variantEffort{samples: 20, shrinks: 4}
-}
-
 // variantRuns limits the shrinking of a sample, which often leads back to a known place. A test's own limit replaces it.
 const variantRuns = 30
 
@@ -42,7 +28,7 @@ func isOwnBug(f outcome.Finding) bool {
 
 // mayHaveVariants is false in a shard, whose findings must not depend on which seeds it has.
 func (h *hunt) mayHaveVariants(f Found) bool {
-	return isOwnBug(f.Finding) && f.Plan != nil && f.Scenario.HasGuests() && h.Shard.Of == 0 && h.Wanted == "" && h.unexpected(f)
+	return isOwnBug(f.Finding) && f.Plan != nil && f.of.Guests && h.Shard.Of == 0 && h.Wanted == "" && h.unexpected(f)
 }
 
 // place is where a report tells its reader to look first. The zero value is unknown.
@@ -80,7 +66,7 @@ func (saveOptions) AreAlike(a, b Found) bool {
 
 // locate replays a sample with call sites. The place is unknown if that does not show its finding.
 func (h *hunt) locate(f *Found) place {
-	out, err := h.Pool.RunFresh(withSites(f.Scenario.Name, f.Plan.JSON(), realProcesses(f.Scenario)))
+	out, err := h.variants.replay(*f, true)
 	if err != nil {
 		return place{}
 	}
@@ -94,11 +80,12 @@ func (h *hunt) locate(f *Found) place {
 
 // shrinkSample is triage with a budget of its own. If most seeds fail, so do most candidates, whatever the sample's own cause.
 // They must then keep what tells it from the variants that are shown.
-func (h *hunt) shrinkSample(ctx context.Context, s sample, shown []traits) (Found, error) {
+func (h *hunt) shrinkSample(s sample, shown []traits) (Found, error) {
 	if h.ShrinkByCost {
 		private.Of(&s.Found).Budget = effort.After(1, effort.Of(s.Outcome))
 	}
-	return h.triageWith(ctx, s.Found, func(t *Triager) {
+	return h.triage(s.Found, func(t *Triager) {
+		t.runner = h.variants.runner
 		if h.ShrinkByCost {
 			t.Runs = min(t.Runs, variantRuns)
 		}
@@ -109,19 +96,19 @@ func (h *hunt) shrinkSample(ctx context.Context, s sample, shown []traits) (Foun
 }
 
 // variantsOf returns the samples of a triaged finding that have other places, each shrunk and confirmed.
-func (h *hunt) variantsOf(ctx context.Context, first Found) (variants []Found, err error) {
+func (h *hunt) variantsOf(first Found) (variants []Found, err error) {
 	if !h.KeepGoing || !h.mayHaveVariants(first) || placeOf(first) == (place{}) {
 		return nil, nil
 	}
 	shown, v := []traits{traitsOf(first.Outcome, first.Finding)}, h.variants
 	v.listed = append(v.listed, shown[0])
-	samples := v.take(ctx, keyOf(first.Finding))
-	for range effortForVariants(first).shrinks {
+	samples := v.take(keyOf(first.Finding))
+	for range first.allowance().shrinks {
 		i := mostNovel(samples, slices.Concat(v.listed, v.tried))
-		if i < 0 || ctx.Err() != nil || len(shown) == maxVariants {
+		if i < 0 || len(shown) == maxVariants {
 			break
 		}
-		f, err := h.shrinkSample(ctx, samples[i], shown)
+		f, err := h.shrinkSample(samples[i], shown)
 		if err != nil {
 			return variants, err
 		}
@@ -152,8 +139,8 @@ func (h *hunt) tell(f Found) error {
 }
 
 // tellWithVariants triages and tells a finding, and then its variants.
-func (h *hunt) tellWithVariants(ctx context.Context, seen Found) error {
-	f, err := h.triage(ctx, seen)
+func (h *hunt) tellWithVariants(seen Found) error {
+	f, err := h.triage(seen, func(*Triager) {})
 	isTold := func(earlier Found) bool { return keyOf(earlier.Finding) == keyOf(f.Finding) }
 	if err != nil || f.Finding.Defect != seen.Finding.Defect && slices.ContainsFunc(h.told, isTold) { // its name was not confirmed
 		return err
@@ -161,7 +148,7 @@ func (h *hunt) tellWithVariants(ctx context.Context, seen Found) error {
 	if err := h.tell(f); err != nil {
 		return err
 	}
-	variants, err := h.variantsOf(ctx, f)
+	variants, err := h.variantsOf(f)
 	for _, v := range variants {
 		if err := h.tell(v); err != nil {
 			return err

@@ -1,7 +1,6 @@
 package campaign
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,15 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
-
-// acceptedSamples is how many unnamed failures of a pattern are replayed. Every pass pays for them.
-func acceptedSamples(f Found) int {
-	if expensive(f.Scenario, f.Plan) {
-		return 3
-	}
-	return 8
-}
 
 // sampleAccepted keeps an accepted bug, unless it is accepted by the name of its defect.
 func (h *hunt) sampleAccepted(f Found) {
@@ -33,20 +25,20 @@ func (h *hunt) sampleAccepted(f Found) {
 			alike++
 		}
 	}
-	if f.Finding.Defect != "" && alike == 0 || h.mayHaveVariants(f) && alike < acceptedSamples(f) {
+	if f.Finding.Defect != "" && alike == 0 || h.mayHaveVariants(f) && alike < f.allowance().accepted {
 		h.accepted[pattern] = append(h.accepted[pattern], f)
 	}
 }
 
 // warnOfAcceptedVariants is for a hunt that passes.
-func (h *hunt) warnOfAcceptedVariants(ctx context.Context) {
+func (h *hunt) warnOfAcceptedVariants() {
 	for _, pattern := range h.Accept {
 		samples := h.accepted[pattern]
 		if len(samples) < 2 {
 			continue
 		}
 		h.beginStep(fmt.Sprintf("checking whether the acceptance of %q covers several bugs", pattern))
-		if causes := h.causesOf(ctx, samples); len(causes) > 1 {
+		if causes := h.causesOf(samples); len(causes) > 1 {
 			h.summary.warn(samples[0].Scenario.Name, history.Warning{
 				Kind: warnings.VariantsAccepted, Subject: pattern,
 				Message: fmt.Sprintf("the acceptance of %q covers %d variants, which may be different bugs: %s", pattern, len(causes), strings.Join(causes, "; ")),
@@ -57,13 +49,13 @@ func (h *hunt) warnOfAcceptedVariants(ctx context.Context) {
 }
 
 // causesOf describes the different defects and places of some failures.
-func (h *hunt) causesOf(ctx context.Context, samples []Found) (causes []string) {
+func (h *hunt) causesOf(samples []Found) (causes []string) {
 	var distinct []Found
 	places := []place{{}}
 	for _, f := range samples {
 		if f.Finding.Defect != "" {
 			causes = append(causes, fmt.Sprintf("seed %v is %s", f.Seed, f.Finding.Defect))
-		} else if ctx.Err() != nil || len(distinct) == maxVariants {
+		} else if len(distinct) == maxVariants {
 			continue
 		} else if at := h.locate(&f); !slices.Contains(places, at) {
 			places, distinct = append(places, at), append(distinct, f)
@@ -72,8 +64,8 @@ func (h *hunt) causesOf(ctx context.Context, samples []Found) (causes []string) 
 	places = places[:1]
 	for _, f := range distinct {
 		at := placeOf(f)
-		if len(distinct) > 1 && !expensive(f.Scenario, f.Plan) {
-			at = h.placeIfShrunk(ctx, f)
+		if len(distinct) > 1 && !f.profile().Costly {
+			at = h.placeIfShrunk(f)
 		}
 		if !slices.Contains(places, at) {
 			places, causes = append(places, at), append(causes, fmt.Sprintf("seed %v points at %s", f.Seed, at.calls))
@@ -83,9 +75,10 @@ func (h *hunt) causesOf(ctx context.Context, samples []Found) (causes []string) 
 }
 
 // placeIfShrunk leaves out the faults that only distract. One mistake then has fewer places.
-func (h *hunt) placeIfShrunk(ctx context.Context, f Found) place {
-	t := Triager{Pool: h.Pool, Runs: h.Shrink, Replays: 1, first: f.Outcome, clues: f.clues, budget: effort.After(1, effort.Of(f.Outcome))}
-	shrunk, err := t.shrinkAndConfirm(ctx, f.Scenario, f.Plan, f.Finding.Signature)
+func (h *hunt) placeIfShrunk(f Found) place {
+	t := Triager{runner: h.variants.runner, Runs: h.Shrink, Replays: 1, first: f.Outcome, clues: f.clues, budget: effort.After(1, effort.Of(f.Outcome))}
+	defer h.runner.Forget(trial.Shrink)
+	shrunk, err := t.shrinkAndConfirm(f.of, f.Plan, f.Finding.Signature)
 	if err != nil || shrunk.Reproduced == 0 {
 		return place{}
 	}

@@ -20,6 +20,6 @@ func TestAHuntSaysWhichAcceptanceItExamines(t *testing.T) {
 	h := &hunt{Config: c, summary: newSummary(c.Accept)}
 	h.accepted = map[string][]Found{"seen-once": {sample("a")}, "seen-twice": {sample("a"), sample("b")}}
 
-	h.warnOfAcceptedVariants(t.Context())
+	h.warnOfAcceptedVariants()
 	require.Equal(t, []string{`checking whether the acceptance of "seen-twice" covers several bugs`}, steps)
 }

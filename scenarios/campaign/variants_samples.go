@@ -1,21 +1,21 @@
 package campaign
 
 import (
-	"context"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // Shrinking is too costly for every failure of a signature. This file chooses those that are least like the known ones.
 
 // variantSearch serves all signatures of a hunt, because one mistake can break several rules.
 type variantSearch struct {
-	pool      *worker.Pool
+	runner    *lab.Runner // a variant that is cut short is not listed
 	samples   map[findingKey][]sample
 	described map[*outcome.Outcome]map[findingKey]traits // by the run of a sample
 	stalls    map[*outcome.Outcome]bool                  // the runs whose stall a signature has taken
@@ -23,9 +23,9 @@ type variantSearch struct {
 	listed    []traits
 }
 
-func newVariantSearch(pool *worker.Pool) *variantSearch {
+func newVariantSearch(runner *lab.Runner) *variantSearch {
 	return &variantSearch{
-		pool: pool, samples: map[findingKey][]sample{},
+		runner: runner.Optional(), samples: map[findingKey][]sample{},
 		described: map[*outcome.Outcome]map[findingKey]traits{}, stalls: map[*outcome.Outcome]bool{},
 	}
 }
@@ -80,7 +80,7 @@ func (h *hunt) sample(f Found, pattern string) {
 	if !h.KeepGoing || !h.mayHaveVariants(f) {
 		return
 	}
-	key, room := keyOf(f.Finding), effortForVariants(f).samples
+	key, room := keyOf(f.Finding), f.allowance().samples
 	if pattern != "" {
 		room = max(1, room/8)
 	}
@@ -96,11 +96,11 @@ func (h *hunt) sample(f Found, pattern string) {
 
 // take returns the samples of a signature with their traits. A stall that another signature has had counts again only if this one
 // knows its state.
-func (v *variantSearch) take(ctx context.Context, key findingKey) (all []sample) {
+func (v *variantSearch) take(key findingKey) (all []sample) {
 	samples := v.samples[key]
 	delete(v.samples, key)
 	for _, s := range samples {
-		if len(samples) == 1 || ctx.Err() != nil { // a single one is the finding itself
+		if len(samples) == 1 { // a single one is the finding itself
 			break
 		}
 		v.describe(&s)
@@ -113,17 +113,17 @@ func (v *variantSearch) take(ctx context.Context, key findingKey) (all []sample)
 	return all
 }
 
-// mostWorkWithSites is that of the longest Go run whose sample is replayed with call sites, which make it ten times as slow.
-const mostWorkWithSites = 3000
+// replay runs the plan of a failure for its history. Call sites take a new process.
+func (v *variantSearch) replay(f Found, withSites bool) (*outcome.Outcome, error) {
+	t := f.of.Trial(trial.Variant, f.Plan, trial.History|f.of.Sites.If(withSites))
+	t.Fresh = withSites
+	return v.runner.Outcome(t)
+}
 
 // describe adds the traits that need a replay. One replay serves all signatures of a run.
 func (v *variantSearch) describe(s *sample) {
 	if v.described[s.Outcome] == nil {
-		q, run := worker.Request{Scenario: s.Scenario.Name, Plan: s.Plan.JSON(), History: true}, v.pool.Run
-		if expensive(s.Scenario, s.Plan) || effort.Of(s.Outcome) <= mostWorkWithSites {
-			q, run = withSites(q.Scenario, q.Plan, realProcesses(s.Scenario)), v.pool.RunFresh
-		}
-		out, err := run(q)
+		out, err := v.replay(s.Found, effort.Of(s.Outcome) <= s.allowance().workWithSites)
 		if err != nil {
 			return
 		}

@@ -8,13 +8,13 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // compareSessions says so if a finding needs a longer session than earlier releases granted, because its test may have passed
 // with those. Limits that the test has set are no news to it, and an ensemble beside other servers has always granted more.
-func (f *Found) compareSessions(pool *worker.Pool, replays *replayMemo) {
+func (f *Found) compareSessions(r *lab.Runner) {
 	const former = resolved.FormerSessionLimit
 	granted, k := longestGranted(f.Outcome.History), f.Plan.Knobs
 	if granted <= former || k.MaxSession != 0 || k.MinSession > clock.Span(former) || f.Plan.GuestServers {
@@ -22,8 +22,7 @@ func (f *Found) compareSessions(pool *worker.Pool, replays *replayMemo) {
 	}
 	plan := *f.Plan
 	plan.Knobs.MaxSession = clock.Span(former)
-	shorter := Found{Scenario: f.Scenario, Plan: &plan}
-	out := shorter.runWith(f.Plan.Faults, f.Plan.Lasting, pool, replays)
+	out := f.runInstead(r, &plan)
 	sameRule := func(x outcome.Finding) bool { return x.Rule == f.Finding.Rule }
 	if out == nil || out.Verdict == outcome.Unknown || slices.ContainsFunc(out.Findings(), sameRule) {
 		return
@@ -37,7 +36,7 @@ func (f *Found) compareSessions(pool *worker.Pool, replays *replayMemo) {
 }
 
 func longestGranted(log *history.Log) (longest time.Duration) {
-	for i := range log.Ops {
+	for i := 0; log != nil && i < len(log.Ops); i++ {
 		if op := &log.Ops[i]; op.Kind == history.Wire && op.Name == history.Handshake && op.Detail != nil {
 			longest = max(longest, time.Duration(op.Detail.TimeoutMillis)*time.Millisecond)
 		}

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 )
 
 // The limits of a file's settle time.
@@ -29,6 +29,6 @@ func allowForSettle(s *scenarios.Scenario, needed time.Duration) {
 	}
 	reason := fmt.Sprintf("the service had not recovered after %v, and correct servers may need %v; raise settle", s.Settle, needed)
 	for i, c := range s.Checkers {
-		s.Checkers[i] = checkers.Inconclusive(c, reason)
+		s.Checkers[i] = judge.Unsettled(c, reason)
 	}
 }

@@ -1,11 +1,10 @@
 // Package worker runs plans in child processes.
 //
 // Owns: the protocol between a campaign and its workers (JSON lines), serving it in the
-// child, starting, recycling and killing children in the parent, and checking that
-// a reused child gives the results of a new one.
+// child, and starting, recycling and killing children in the parent.
 //
-// Does not own: what is run (scenarios), or what is made of the outcome
-// (scenarios/campaign).
+// Does not own: what is run (scenarios), audits and control runs (scenarios/internal/lab, which
+// the methods of Pool call), or what is made of the outcome (scenarios/campaign).
 //
 // May import: scenarios and its parts, sim/guest. It lies outside the pure zone: it owns
 // processes, real timeouts and goroutines. Workers are processes because guests need

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
-	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
 )
 
 // idleWorkers are the free places of a pool. A nil child is a worker that is not started.
@@ -47,15 +47,15 @@ func (w *idleWorkers) take(preferred func(*child) bool) *child {
 
 // take returns an idle worker, or nil if one is to be started, and the function that makes its place idle again. It prefers a
 // worker with a snapshot of the request's start-up. One that has snapshots stands aside for a run in a new process, in place of being ended.
-func (p *Pool) take(q Request, fresh bool) (c *child, giveBack func(*child)) {
-	startup := sync.OnceValue(q.startup)
+func (p *Pool) take(o lab.Order) (c *child, giveBack func(*child)) {
+	startup := sync.OnceValue(o.Startup)
 	c = p.idle.take(func(c *child) bool {
 		return c != nil && len(c.startups) > 0 && slices.Contains(c.startups, startup())
 	})
 	if c != nil {
-		c.deadline = p.Deadline
+		c.deadline = o.Deadline
 	}
-	if c != nil && fresh && c.hasSnapshots {
+	if c != nil && o.Fresh && c.hasSnapshots {
 		aside := c
 		return nil, func(c *child) {
 			if c != nil {
@@ -64,35 +64,27 @@ func (p *Pool) take(q Request, fresh bool) (c *child, giveBack func(*child)) {
 			p.idle.put(aside)
 		}
 	}
-	if c != nil && (fresh || !c.ready()) {
+	if c != nil && (o.Fresh || !c.ready()) {
 		c.end()
 		c = nil
 	}
 	return c, p.idle.put
 }
 
-// startup returns the zero key unless the request has a plan with a root.
-func (q Request) startup() tape.Key {
-	if p, err := scenarios.ParsePlan(q.Plan); err == nil && p.Root != nil {
-		return tape.Key{Scenario: q.Scenario, Root: p.Root.Noise}
-	}
-	return tape.Key{}
-}
-
 // Adopt replaces an unused worker of p with that of a pool of one, which keeps its snapshots and its pending audits.
 // The workers of both must have the same command, and no run may be under way.
-func (*poolInputs) Adopt(p, single *Pool) {
+func (*poolParts) Adopt(p, single *Pool) {
 	p.idle.all[0], single.idle.all[0] = single.idle.all[0], nil
-	p.audits, single.audits = single.audits, p.audits
+	private.Of(p).Lab.Adopt(private.Of(single).Lab)
 	if c := p.idle.all[0]; c != nil {
 		c.unwatch()
 		p.watch(c)
 	}
 }
 
-// watch ties a worker to the pool's deadline, output and interrupt.
+// watch ties a worker to the pool's output and interrupt.
 func (p *Pool) watch(c *child) {
-	c.deadline, c.output = p.Deadline, p.Output
+	c.output = p.Output
 	process := c.cmd.Process
 	c.unwatch = context.AfterFunc(p.interrupted, func() { process.Kill() })
 }

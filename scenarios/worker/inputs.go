@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/readset"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
 )
 
 // pathSet has paths of real files and directories.
@@ -47,15 +48,17 @@ func itselfOrParent(path string) string {
 }
 
 //lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type poolPrivate = private.Field[poolInputs]
+type poolPrivate = private.Field[poolParts]
 
-// poolInputs collects the inputs of all workers.
-type poolInputs struct {
+// poolParts has the runner of a pool, and the inputs of all its workers.
+type poolParts struct {
+	Lab *lab.Lab
+
 	mu    sync.Mutex
 	paths pathSet
 }
 
-func (p *poolInputs) add(paths []string) {
+func (p *poolParts) add(paths []string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.paths == nil {
@@ -67,7 +70,7 @@ func (p *poolInputs) add(paths []string) {
 }
 
 // Inputs returns the real files and directories that real processes have read in the runs so far, sorted.
-func (p *poolInputs) Inputs() []string {
+func (p *poolParts) Inputs() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Sorted(maps.Keys(p.paths))

@@ -6,68 +6,11 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/lib/private"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
-
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type requestPrivate = private.Field[planned]
-
-// planned is set in the requests that follow from the planner.
-type planned struct {
-	Purpose planner.Purpose `json:"purpose,omitempty"`
-	// Draw asks only for the plan and the outline of a try.
-	Draw *planner.Try `json:"draw,omitempty"`
-	// BeforeHunt says that a hunt will follow on the same worker, whose audits then cover this run too.
-	BeforeHunt bool `json:"-"`
-	// Clues and Timetable ask for those parts of the answer, by which shrinking plans its runs.
-	Clues     bool `json:"clues,omitempty"`
-	Timetable bool `json:"timetable,omitempty"`
-}
-
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type answerPrivate = private.Field[planning]
-
-// planning is what the planner learns from an answer.
-type planning struct {
-	Observed patterns.Observation `json:"observed,omitzero"`
-	Outline  planner.Outline      `json:"outline,omitzero"`
-	Drawn    json.RawMessage      `json:"drawn,omitempty"`
-
-	Timetable caveats.Timetable `json:"timetable,omitempty"`
-	// Unshared says why the plan leaves the start of real processes out of any snapshot.
-	Unshared string `json:"unshared,omitempty"`
-}
-
-// DrawTry is Request.Draw for a try. It returns nil if there is no such run.
-func (planned) DrawTry(q Request, s *scenarios.Scenario, t planner.Try) (*scenarios.Plan, error) {
-	var branches []scenarios.Branch
-	if !t.OfRoot {
-		branches = q.Seed.Branches
-	}
-	p, err := private.Of(s).PlanOf(s, t, branches, q.Bugs)
-	if p != nil && s.HasInProcessGuests() {
-		p.Schedule = q.Schedule
-	}
-	return p, err
-}
-
-// DrawInWorker is DrawTry for a plan that this process cannot draw.
-func (planned) DrawInWorker(q Request, pool *Pool, t planner.Try) (*scenarios.Plan, planner.Outline, error) {
-	private.Of(&q).Draw, q.History, q.Until = &t, true, 1
-	a, _, err := pool.runOnce(q, false)
-	drawn := *private.Of(&a)
-	if err == nil && a.Outcome != nil && t.Pattern == "" { // a test that is built with an earlier release has begun the run instead
-		drawn = planning{Drawn: a.Outcome.Plan, Outline: planner.Outline{Exists: true}}
-	}
-	if err != nil || !drawn.Outline.Exists {
-		return nil, planner.Outline{}, err
-	}
-	p, err := scenarios.ParsePlan(drawn.Drawn)
-	return p, drawn.Outline, err
-}
 
 // drawn answers a request that has a try to draw.
 func (q controlRequest) drawn(s *scenarios.Scenario) answer {
@@ -75,11 +18,11 @@ func (q controlRequest) drawn(s *scenarios.Scenario) answer {
 	if !outline.Exists {
 		return answer{}
 	}
-	p, err := q.Planned.DrawTry(q.Request, s, *q.Planned.Draw)
+	p, err := trial.Source{Try: q.Planned.Draw, Seed: q.Seed, Bugs: q.Bugs, Schedule: q.Schedule}.Draw(s)
 	if err != nil {
 		return answer{Error: err.Error()}
 	}
-	return answer{Planning: planning{Outline: outline, Drawn: p.Compact()}}
+	return answer{Result: trial.Result{Planning: trial.Planning{Outline: outline, Drawn: p.Compact()}}}
 }
 
 // addFurtherPlans fills Answer.SecondPlan and Answer.PropertyPlans, for a program that makes the runs of a seed itself.

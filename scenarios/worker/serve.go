@@ -15,10 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/card"
-	"github.com/zoobreak/zoobreak/scenarios/coverage"
-	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
-	"github.com/zoobreak/zoobreak/scenarios/recovery"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/sim/divergence"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -66,42 +63,11 @@ type Request struct {
 	Look *divergence.Window `json:"look,omitempty"` // instead of Trace and Until
 }
 
-// Answer is what came of a run, and what only its evidence says, which stays in the worker.
-type Answer struct {
-	answerPrivate
-
-	Outcome *outcome.Outcome  `json:"outcome,omitempty"`
-	Hardest card.Class        `json:"hardest,omitempty"` // that happened in it
-	CPU     time.Duration     `json:"cpu_ns,omitempty"`  // processor time that it took
-	States  []coverage.State  `json:"states,omitempty"`  // in which it was, where they are asked for
-	Strikes []coverage.Strike `json:"strikes,omitempty"`
-	Cost    Cost              `json:"cost,omitzero"`
-	Outages []recovery.Outage `json:"outages,omitempty"`
-	Asked   []string          `json:"asked,omitempty"` // the bugs whose switches the servers came to, where they are asked for
-
-	// Code is what the run executed. Between is what the worker executed before it, since its start or its last verdict.
-	Code    codecov.Hits `json:"code,omitempty"`
-	Between codecov.Hits `json:"between,omitempty"`
-
-	// Clues guide the shrinking of a hunt's failing run of guests.
-	Clues *clues.Run `json:"clues,omitempty"`
-	// SecondPlan is the plan of the further run that some seeds have for races or a long outage.
-	SecondPlan json.RawMessage `json:"second_plan,omitempty"`
-	// PropertyPlans are those of the further runs that some seeds have, if the test has conditions or deadlines. The answer
-	// of one of those can have more. A hunt needs neither field.
-	PropertyPlans []json.RawMessage `json:"property_plans,omitempty"`
-
-	killedGuests bool
-	inputs       []string   // that no earlier run of the worker has read
-	snapshot     tape.Use   // no part of the result: it depends on what the worker has run before
-	startups     []tape.Key // of which the worker has snapshots now
-}
-
 // answer is a line from a worker: the outcome of the run, and then, after its guests are
 // wound down, that it is ready for another. A worker that cannot wind them down ends
 // instead; its outcome stands.
 type answer struct {
-	Answer
+	trial.Result
 	Error string `json:"error,omitempty"`
 	Ready bool   `json:"ready,omitempty"`
 	// Slow comes on a line of its own before a run with real processes, which may take minutes.
@@ -109,12 +75,9 @@ type answer struct {
 	// Printed comes on lines of its own during such a run: see Request.Output.
 	Printed *history.OutputLine `json:"printed,omitempty"`
 	// Disposable says that winding the guests down frees nothing outside the worker, so it may be killed instead.
-	Disposable   bool       `json:"disposable,omitempty"`
-	KilledGuests bool       `json:"killed_guests,omitempty"` // carries Answer.killedGuests
-	Snapshot     tape.Use   `json:"snapshot,omitzero"`       // carries Answer.snapshot
-	Startups     []tape.Key `json:"startups,omitempty"`      // carries Answer.startups
-	Inputs       []string   `json:"inputs,omitempty"`        // carries Answer.inputs
-	Planning     planning   `json:"planning,omitzero"`       // carries the private part of Answer
+	Disposable bool `json:"disposable,omitempty"`
+	// Inputs are the real files that no earlier run of the worker has read.
+	Inputs []string `json:"inputs,omitempty"`
 }
 
 // Serve answers requests until the input ends. Find returns a scenario by name.
@@ -235,13 +198,15 @@ func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scena
 		return true
 	}
 	if q.Saved != nil {
-		answers.Encode(answer{Answer: Answer{Outcome: scenarios.Recheck(s, plan, q.Saved)}})
+		var a answer
+		a.Outcome = scenarios.Recheck(s, plan, q.Saved)
+		answers.Encode(a)
 		return true
 	}
 	if hasCommands(s) {
 		answers.Encode(answer{Slow: true})
 	}
-	if q.Control == secondRun {
+	if q.Control == trial.SecondRun {
 		scenarios.Run(s, plan, scenarios.Options{})
 	}
 	r := &servedRun{request: q, scenario: s, plan: plan, answers: answers, monitor: monitor, kept: kept}
@@ -256,19 +221,17 @@ func serversHaveDisks(s *scenarios.Scenario) bool {
 // writer returns how an outcome is written, with the time since now, on a goroutine that begins
 // here. It may be asked for from within the bubble of a guest, where time is virtual: a
 // difference of the two would be of centuries.
-func writer(answers *json.Encoder, disposable bool) (write func(Answer), end func()) {
-	start, cpu, outcomes, written := time.Now(), cpuTime(), make(chan Answer), make(chan struct{})
+func writer(answers *json.Encoder, disposable bool) (write func(answer), end func()) {
+	start, cpu, outcomes, written := time.Now(), cpuTime(), make(chan answer), make(chan struct{})
 	go func() {
 		for a := range outcomes {
 			a.Outcome.WallNS, a.CPU = int64(time.Since(start)), cpuTime()-cpu
-			answers.Encode(answer{
-				Answer: a, Disposable: disposable, KilledGuests: a.killedGuests, Snapshot: a.snapshot, Startups: a.startups, Inputs: a.inputs,
-				Planning: *private.Of(&a),
-			})
+			a.Disposable = disposable
+			answers.Encode(a)
 			written <- struct{}{}
 		}
 	}()
-	write = func(a Answer) {
+	write = func(a answer) {
 		outcomes <- a
 		<-written
 	}
@@ -300,8 +263,6 @@ func (q Request) plan(s *scenarios.Scenario) (*scenarios.Plan, error) {
 // Draw draws the plan of a request that has none.
 func (q Request) Draw(s *scenarios.Scenario) (*scenarios.Plan, error) {
 	p, err := s.DrawSeed(q.Seed, q.Bugs...)
-	if err == nil && s.HasInProcessGuests() {
-		p.Schedule = q.Schedule
-	}
+	trial.Schedule(s, p, q.Schedule)
 	return p, err
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/recovery"
 )
 
@@ -70,8 +71,8 @@ func (r *servedRun) options() scenarios.Options {
 		Asked:        r.asked,
 		CrossCheck:   q.crossCheck(),
 		KnownLoops:   q.Loops,
-		ReviveKilled: q.Control == reviveKilled,
-		EraseData:    q.Control == eraseData,
+		ReviveKilled: q.Control == trial.ReviveKilled,
+		EraseData:    q.Control == trial.EraseData,
 		Ended:        func() { r.judging.lap() },
 		Checked:      func() { r.cost.Checks = r.judging.lap() },
 		Second:       r.keepEvidence,
@@ -97,17 +98,12 @@ func (r *servedRun) keepEvidence(_ *scenarios.Scenario, _ *scenarios.Plan, log *
 	r.cost.Records, r.cost.Second = len(log.Ops)+len(log.Facts)+len(log.Frames), r.judging.lap()
 }
 
-func (r *servedRun) answer(out *outcome.Outcome) Answer {
+func (r *servedRun) answer(out *outcome.Outcome) answer {
 	q := r.request
 	out.Settings = private.Of(r.scenario).StoredSettings()
-	a := Answer{
-		Outcome:  out,
-		Hardest:  card.Hardest(r.evidence, out),
-		Asked:    slices.Sorted(maps.Keys(r.asked)),
-		snapshot: r.kept.snapshots.TakeUse(),
-		startups: r.kept.snapshots.Startups(),
-		inputs:   r.kept.inputs.addInputs(r.evidence),
-	}
+	a := answer{Inputs: r.kept.inputs.addInputs(r.evidence)}
+	a.Answer = Answer{Outcome: out, Hardest: card.Hardest(r.evidence, out), Asked: slices.Sorted(maps.Keys(r.asked))}
+	a.Snapshot, a.Startups = r.kept.snapshots.TakeUse(), r.kept.snapshots.Startups()
 	if r.evidence != nil {
 		r.addEvidence(&a)
 	}
@@ -119,7 +115,7 @@ func (r *servedRun) answer(out *outcome.Outcome) Answer {
 		a.Clues.NameWrites(r.observed.Timetable)
 	}
 	if q.Planned.Timetable {
-		private.Of(&a).Timetable = r.observed.Timetable
+		a.Timetable = r.observed.Timetable
 	}
 	if q.Code {
 		a.Code, a.Between = r.kept.counters.Take(), r.between
@@ -128,19 +124,27 @@ func (r *servedRun) answer(out *outcome.Outcome) Answer {
 		out.Plan, out.History = nil, nil
 	}
 	if q.Planned.Purpose != "" {
-		private.Of(&a).Observed = r.observed
-		private.Of(&a).Unshared = private.Of(r.scenario).WhyUnshared(r.scenario, r.plan)
+		a.Observed = r.observed
+		a.Unshared = private.Of(r.scenario).WhyUnshared(r.scenario, r.plan)
 	} else {
-		r.addFurtherPlans(&a)
+		r.addFurtherPlans(&a.Answer)
 	}
 	return a
 }
 
-func (r *servedRun) addEvidence(a *Answer) {
+func (r *servedRun) addEvidence(a *answer) {
 	a.Outages = recovery.Of(r.evidence, time.Duration(r.plan.Session))
 	a.Strikes, a.Cost = coverage.Strikes(r.evidence), r.cost
-	a.killedGuests = a.Outcome.Verdict == outcome.Fail && killsGuests(r.scenario, r.evidence)
+	a.KilledGuests = a.Outcome.Verdict == outcome.Fail && killsGuests(r.scenario, r.evidence)
 	if r.request.States {
 		a.States = coverage.Of(r.evidence)
 	}
+}
+
+// killsGuests reports whether a run has ended an incarnation of a client, or of a server that is a Go function.
+func killsGuests(s *scenarios.Scenario, log *history.Log) bool {
+	servers := s.Service != nil && slices.ContainsFunc(s.Service.Roles, func(r scenarios.Role) bool { return r.Run != nil })
+	return s.HasInProcessGuests() && slices.ContainsFunc(log.Facts, func(f history.Fact) bool {
+		return f.Kind == history.ClientStopped || servers && f.Kind == history.Stopped
+	})
 }

@@ -3,6 +3,7 @@ package tidy
 import (
 	"go/ast"
 	"go/types"
+	"maps"
 	"slices"
 	"strings"
 )
@@ -10,33 +11,53 @@ import (
 // judgePackage alone may remove a finding or change its class. All other code only adds findings and checks.
 const judgePackage = "scenarios/internal/judge"
 
-// findingWriters has the exceptions, by file. None of them can make a run with a violation pass.
-var findingWriters = map[string]string{
-	"history/outcome/limits.go":                  "released methods, which leave a run undecided or take that back",
-	"checkers/inconclusive.go":                   "a released checker, which is undecided where the one in it fails",
-	"scenarios/internal/driver/recovery.go":      "the same for a call that has never worked",
-	"scenarios/internal/crosscheck/witness.go":   "counts what ZooKeeper does not promise, which is no violation",
-	"scenarios/internal/runchecks/aborts.go":     "gives a new finding its class",
-	"scenarios/internal/runchecks/known_loss.go": "joins the findings that have one signature in an old plan",
-	"scenarios/internal/onapache/logger.go":      "lists a check without findings as not checked, if it had no log to read",
-	"scenarios/run.go":                           "Recheck begins anew from the history",
+// releasedWriters are the released functions that do so too, each with the declaration that does the writing.
+// They must stay where users import them, so they count as parts of the judge: nobody else may call them.
+var releasedWriters = map[string]string{
+	setAside:                               setAside,
+	reinstate:                              reinstate,
+	modulePrefix + "checkers.Inconclusive": "(" + modulePrefix + "checkers.inconclusive).Check",
 }
 
-// checkFindings complains about each assignment that can remove a finding or a line of the ledger, or change a class.
+const (
+	setAside  = "(*" + modulePrefix + "history/outcome.Outcome).SetAside"
+	reinstate = "(*" + modulePrefix + "history/outcome.Outcome).Reinstate"
+)
+
+// checkFindings complains about each assignment that can remove a finding or a line of the ledger, or change a class, and about
+// each use of a released function that does.
 func checkFindings(t *Typed) (all []Complaint) {
+	complain := func(n ast.Node, what string) {
+		all = append(all, Complaint{t.Fset.Position(n.Pos()).String(), "findings", "only the judge may " + what + ": add a row to its table"})
+	}
 	for _, file := range t.Files {
 		ast.Inspect(file, func(n ast.Node) bool {
-			assign, ok := n.(*ast.AssignStmt)
-			for i := 0; ok && i < len(assign.Lhs); i++ {
-				target, at := assign.Lhs[i], t.Fset.Position(assign.Pos())
-				if t.holdsFindings(target) && !onlyAdds(target, assign.Rhs[min(i, len(assign.Rhs)-1)]) && findingWriters[at.Filename] == "" {
-					all = append(all, Complaint{at.String(), "findings", "only the judge may overwrite " + types.ExprString(target) + ": add a row to its table"})
+			switch n := n.(type) {
+			case *ast.FuncDecl:
+				return !slices.Contains(slices.Collect(maps.Values(releasedWriters)), fullName(t.Info.Defs[n.Name]))
+			case *ast.Ident:
+				if releasedWriters[fullName(t.Info.Uses[n])] != "" {
+					complain(n, "call "+n.Name)
+				}
+			case *ast.AssignStmt:
+				for i, target := range n.Lhs {
+					if t.holdsFindings(target) && !onlyAdds(target, n.Rhs[min(i, len(n.Rhs)-1)]) {
+						complain(n, "overwrite "+types.ExprString(target))
+					}
 				}
 			}
 			return true
 		})
 	}
 	return all
+}
+
+// fullName is empty for anything but a function.
+func fullName(o types.Object) string {
+	if f, ok := o.(*types.Func); ok {
+		return f.FullName()
+	}
+	return ""
 }
 
 func (t *Typed) holdsFindings(e ast.Expr) bool {

@@ -37,6 +37,7 @@ type Typed struct {
 func typeCheck(fset *token.FileSet, p *Package, imports types.Importer) (*Typed, error) {
 	t := &Typed{Fset: fset, Info: &types.Info{
 		Types: map[ast.Expr]types.TypeAndValue{},
+		Defs:  map[*ast.Ident]types.Object{},
 		Uses:  map[*ast.Ident]types.Object{},
 	}}
 	for _, f := range p.Files {

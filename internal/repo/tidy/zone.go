@@ -79,6 +79,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"sim/exact/overlay", "reads the files of a Go release, and runs the go command"},
 	{"sim/proc", "parks blocking user code between events"},
 	{"scenarios/worker", "runs seeds in child processes and measures real time"},
+	{"scenarios/internal/lab", "shares results among goroutines, and ends runs at a deadline"},
 	{"scenarios/campaign", "keeps workers busy, in real time, and writes files; takes outcomes in the order of seeds"},
 	{"internal/cli/progress", "copies a file to a terminal, in real time"},
 	{"internal/cli/reportdir", "writes files"},

@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 )
 
 // Witness runs the witness twice: on the whole history, and on what the clients saw alone, since they may notice what
@@ -24,16 +25,7 @@ func (w Witness) Check(log *history.Log) outcome.Check {
 			}
 		}
 	}
-	// What ZooKeeper never promised, such as a fresh read after a sync, is counted and fails no run. Whether it does harm is
-	// for the scenario's checkers to say.
-	all.Findings = slices.DeleteFunc(all.Findings, func(f outcome.Finding) bool {
-		if f.Class == outcome.Limitation {
-			all.Threats[f.Signature]++
-		}
-		return f.Class == outcome.Limitation
-	})
-	all.Settle()
-	return all
+	return judge.Unpromised(all)
 }
 
 func asksForTTL(op history.Op) bool {

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
@@ -26,9 +27,8 @@ func (r recovery) Check(l *history.Log) outcome.Check {
 		return c
 	}
 	if op := lastFailure(runchecks.UntilGivenUp(l)); op != nil && !everWorked(l, op) {
-		c.Verdict, c.Findings = outcome.Unknown, []outcome.Finding{}
-		c.Reason = fmt.Sprintf("the workload's %s never succeeded, so its driver or command may be wrong; the last error was: %s",
-			callName(op), cmp.Or(op.Error, "it did not return"))
+		return judge.NeverWorked(c, fmt.Sprintf("the workload's %s never succeeded, so its driver or command may be wrong; the last error was: %s",
+			callName(op), cmp.Or(op.Error, "it did not return")))
 	}
 	return c
 }

@@ -42,11 +42,14 @@ const TestChecker = "test"
 
 // Failure is the check of a run that a bug or a misuse has ended.
 func Failure(a *history.Abort) outcome.Check {
-	f := outcome.Finding{Checker: RunChecker, Rule: string(a.Kind), Class: outcome.Bug, Message: a.Message,
+	class := outcome.Bug
+	if a.Kind == history.TimeStuck {
+		class = outcome.Misuse
+	}
+	f := outcome.Finding{Checker: RunChecker, Rule: string(a.Kind), Class: class, Message: a.Message,
 		Quote: "The internal assertions of the servers always hold."}
 	switch a.Kind {
 	case history.TimeStuck:
-		f.Class = outcome.Misuse
 		f.Quote = "A guest blocks only on channels, timers and the simulated network (under zoobreak test also on mutexes), and backs off between retries."
 	case history.GuestPanicked:
 		f.Quote = "A program under test does not panic."

@@ -1,4 +1,4 @@
-package worker
+package lab
 
 import (
 	"fmt"
@@ -7,14 +7,15 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // The result of a request is defined as its result in a new process. Workers are reused because that is faster, but
-// guests can keep state in package-level variables. So the pool audits some runs of reused workers: it repeats
+// guests can keep state in package-level variables. So the runner audits some runs of reused workers: it repeats
 // them in a new process, and stops reusing workers for the scenario at the first difference.
 
-// audit is what the pool knows about one scenario.
+// audit is what the lab knows about one scenario.
 type audit struct {
 	reused     int             // runs on a worker that had run something before
 	unaudited  int             // those whose results were returned without an audit
@@ -24,6 +25,8 @@ type audit struct {
 	isolation  *Isolation      // nil while workers are reused
 
 	processAudit
+
+	secondStart *[]outcome.Finding // nil until panicsOfSecondStart has been asked
 }
 
 // Isolation says why each run of a scenario gets its own process.
@@ -34,18 +37,36 @@ type Isolation struct {
 }
 
 // Isolation returns nil as long as workers are reused for the scenario.
-func (p *Pool) Isolation(scenario string) *Isolation {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.auditOf(scenario).isolation
+func (l *Lab) Isolation(scenario string) *Isolation {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.auditOf(scenario).isolation
 }
 
-// auditOf must be called with p.mu held.
-func (p *Pool) auditOf(scenario string) *audit {
-	if p.audits[scenario] == nil {
-		p.audits[scenario] = &audit{signatures: map[string]bool{}}
+// auditOf must be called with l.mu held.
+func (l *Lab) auditOf(scenario string) *audit {
+	if l.audits[scenario] == nil {
+		l.audits[scenario] = &audit{signatures: map[string]bool{}}
 	}
-	return p.audits[scenario]
+	return l.audits[scenario]
+}
+
+// auditReuse makes the audit that is due for a run which has not asked for a new process.
+func auditReuse(r *Runner, m made) (trial.Result, error) {
+	t, x := m.Trial, m.Result
+	switch {
+	case needsNewProcess(t):
+		return x, nil
+	case ofProcesses(x.Outcome) && !m.isolated:
+		return r.auditProcesses(t, x)
+	case !x.Reused:
+		return x, r.repeat(t, x.Outcome)
+	case r.due(t, x.Outcome):
+		return r.Audit(t, x.Outcome)
+	case x.Outcome.Tier == "A":
+		return r.auditTierA(t, x)
+	}
+	return x, nil
 }
 
 // sampled reports whether the nth run on a reused worker is audited. Most carried-over state shows at once, so
@@ -59,12 +80,12 @@ func sampled(n int, o *outcome.Outcome) bool {
 }
 
 // due reports whether the outcome of a reused worker must be audited: a sample of all runs, and each new signature.
-func (p *Pool) due(q Request, o *outcome.Outcome) bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	a := p.auditOf(q.Scenario)
+func (r *Runner) due(t trial.Trial, o *outcome.Outcome) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	a := r.auditOf(t.Of.Name)
 	switch {
-	case p.NoAudits || p.aborted:
+	case !r.Audits():
 		return false
 	case a.isolation != nil: // since this run began
 		return true
@@ -87,21 +108,28 @@ func auditable(o *outcome.Outcome) bool {
 	})
 }
 
-// Audit repeats a request in a new process and returns that answer. If it differs from reused, which a reused
+// Audit repeats a trial in a new process and returns that result. If it differs from reused, which a reused
 // worker gave, every later run of the scenario gets its own process.
-func (p *Pool) Audit(q Request, reused *outcome.Outcome) (Answer, error) {
-	p.countAudits(1)
-	defer p.countAudits(-1)
-	fresh, _, err := p.run(q, true)
+func (r *Runner) Audit(t trial.Trial, reused *outcome.Outcome) (trial.Result, error) {
+	return r.auditAs(t.For(trial.Audit), reused)
+}
+
+func (r *Runner) auditAs(t trial.Trial, reused *outcome.Outcome) (trial.Result, error) {
+	r.countAudits(1)
+	defer r.countAudits(-1)
+	fresh, err := r.Run(t)
+	if err == nil && fresh.Lost && !Agree(reused, fresh.Outcome) { // the crash of this worker alone must not replace a finding
+		fresh, err = r.Run(t)
+	}
 	if err != nil {
 		return fresh, err
 	}
-	return fresh, p.compare(q, reused, fresh.Outcome)
+	return fresh, r.compare(t, reused, fresh.Outcome)
 }
 
 // compare isolates the scenario if the two outcomes differ. A third run shows whether reuse is the cause.
-func (p *Pool) compare(q Request, reused, fresh *outcome.Outcome) error {
-	if p.Isolation(q.Scenario) != nil {
+func (r *Runner) compare(t trial.Trial, reused, fresh *outcome.Outcome) error {
+	if r.Isolation(t.Of.Name) != nil {
 		return nil
 	}
 	if err := properties.StateBetween(reused, fresh); err != nil && ofProcesses(reused) {
@@ -109,10 +137,10 @@ func (p *Pool) compare(q Request, reused, fresh *outcome.Outcome) error {
 	}
 	differs := difference(reused, fresh)
 	if differs == "" {
-		p.passed(q.Scenario, signatures(reused))
+		r.passed(t.Of.Name, signatures(reused))
 		return nil
 	}
-	again, _, err := p.run(q, true)
+	again, err := r.Run(t.For(trial.Audit))
 	if err != nil {
 		return err
 	}
@@ -123,34 +151,34 @@ func (p *Pool) compare(q Request, reused, fresh *outcome.Outcome) error {
 	if differs := difference(fresh, again.Outcome); differs != "" {
 		reason = fmt.Sprintf("seed %s ran differently even in two new processes (%s), so the program depends on something that no seed decides", reused.Seed, differs)
 		if fresh.Exact {
-			err = p.reportDivergence(q, fresh, again.Outcome)
+			err = r.reportDivergence(t, fresh, again.Outcome)
 		}
 	}
-	p.isolate(q.Scenario, reason, ofProcesses(reused) && Agree(fresh, again.Outcome))
+	r.isolate(t.Of.Name, reason, ofProcesses(reused) && Agree(fresh, again.Outcome))
 	return err
 }
 
-func (p *Pool) passed(scenario string, signatures []string) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
+func (r *Runner) passed(scenario string, signatures []string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	for _, s := range signatures {
-		p.auditOf(scenario).signatures[s] = true
+		r.auditOf(scenario).signatures[s] = true
 	}
 }
 
-func (p *Pool) isolate(scenario, reason string, copiesDiffer bool) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if a := p.auditOf(scenario); a.isolation == nil && !p.aborted { // runs that Abort kills differ too
+func (r *Runner) isolate(scenario, reason string, copiesDiffer bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if a := r.auditOf(scenario); a.isolation == nil && !r.Aborted() { // runs that Abort kills differ too
 		a.isolation, a.copiesDiffer = &Isolation{Reason: reason, Unaudited: a.unaudited}, copiesDiffer
-		fmt.Fprintf(p.Notices, "zoobreak: %s: using one process per run: %s\n", scenario, reason)
+		fmt.Fprintf(r.Notices(), "zoobreak: %s: using one process per run: %s\n", scenario, reason)
 	}
 }
 
-// Agree reports whether two runs of one request have the same findings and, if both are deterministic, the same digest.
+// Agree reports whether two runs of one trial have the same findings and, if both are deterministic, the same digest.
 func Agree(a, b *outcome.Outcome) bool { return difference(a, b) == "" }
 
-// difference describes how two runs of one request differ; it is empty if they do not.
+// difference describes how two runs of one trial differ; it is empty if they do not.
 func difference(a, b *outcome.Outcome) string {
 	switch x, y := signatures(a), signatures(b); {
 	case !slices.Equal(x, y):
@@ -173,5 +201,5 @@ func listed(signatures []string) string {
 	if len(signatures) == 0 {
 		return "no finding"
 	}
-	return fmt.Sprintf("%q", strings.Join(signatures, ", "))
+	return fmt.Sprintf("%t", strings.Join(signatures, ", "))
 }

@@ -1,4 +1,4 @@
-package runchecks
+package judge
 
 import (
 	"slices"

@@ -1,4 +1,4 @@
-package worker
+package lab
 
 import (
 	"errors"
@@ -8,8 +8,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // Real processes keep nothing from one run to the next but snapshots, and an audit costs several restored runs. So only a
@@ -26,7 +27,7 @@ type processAudit struct {
 
 // pastRun is a run that can still be audited.
 type pastRun struct {
-	request Request
+	trial   trial.Trial
 	outcome *outcome.Outcome
 }
 
@@ -38,35 +39,49 @@ const auditInterval = 256
 // sampledProcesses reports whether the nth run of a hunt is audited.
 func sampledProcesses(n int) bool { return n == 32 || n == 128 || n%auditInterval == 0 }
 
-// auditProcesses returns the answer that counts for a run of real processes which may have used a snapshot.
-func (p *Pool) auditProcesses(q Request, a Answer) (Answer, error) {
+// auditProcesses returns the result that counts for a run of real processes which may have used a snapshot.
+func (r *Runner) auditProcesses(t trial.Trial, a trial.Result) (trial.Result, error) {
 	switch {
-	case p.stopDue(q, a):
-		return p.auditStop(q, a.Outcome)
-	case p.processesDue(q, a.Outcome):
-		return p.Audit(q, a.Outcome)
+	case r.stopDue(t, a):
+		return r.auditStop(t, a.Outcome)
+	case r.processesDue(t, a.Outcome):
+		return r.Audit(t, a.Outcome)
 	}
 	return a, nil
 }
 
+// auditSaved checks a saved plan that may have started from a snapshot. It repeats a run that fails or is undecided, and the one
+// that makes the snapshot, unless a hunt will audit that.
+func auditSaved(r *Runner, m made) (trial.Result, error) {
+	x := m.Result
+	if m.Purpose != trial.Saved || m.Fresh || m.Startup() == (tape.Key{}) || r.Isolation(m.Of.Name) != nil {
+		return x, nil
+	}
+	isCovered := x.Snapshot.Restored || x.Snapshot.Checkpoint || m.Keep.Has(trial.BeforeHunt)
+	if isCovered && (x.Outcome.Verdict == outcome.Pass || x.Outcome.Verdict == outcome.Vacuous) {
+		return x, nil
+	}
+	return r.Audit(m.Trial, x.Outcome)
+}
+
 // processesDue is due for a run of real processes.
-func (p *Pool) processesDue(q Request, o *outcome.Outcome) bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	a := p.auditOf(q.Scenario)
+func (r *Runner) processesDue(t trial.Trial, o *outcome.Outcome) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	a := r.auditOf(t.Of.Name)
 	switch {
-	case p.NoAudits || p.aborted:
+	case !r.Audits():
 		return false
 	case a.isolation != nil: // since this run began
 		return true
-	case q.Sample || private.Of(&q).BeforeHunt:
+	case t.Keep.Has(trial.Sample) || t.Keep.Has(trial.BeforeHunt):
 		if a.hunted++; sampledProcesses(a.hunted) {
 			a.sampled = true
 			return true
 		}
 		seen := *o // the caller changes the original
 		seen.Plan, seen.History, seen.Trace, seen.Records = nil, nil, nil, nil
-		if a.recent = append(a.recent, pastRun{q, &seen}); len(a.recent) > auditInterval {
+		if a.recent = append(a.recent, pastRun{t, &seen}); len(a.recent) > auditInterval {
 			a.recent = slices.Delete(a.recent, 0, 1)
 		}
 	}
@@ -86,37 +101,37 @@ func stoppedShort(o *outcome.Outcome) bool {
 
 // stopDue reports whether a run has stopped short, and its snapshot may be the cause. Such a run can cost the patience of a
 // watchdog, so one that stops without a snapshot too is enough, except for a finding.
-func (p *Pool) stopDue(q Request, a Answer) bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return q.Sample && !p.NoAudits && !p.aborted && len(a.startups) > 0 && stoppedShort(a.Outcome) &&
-		(!p.auditOf(q.Scenario).stopsAfresh || isStuck(a.Outcome))
+func (r *Runner) stopDue(t trial.Trial, x trial.Result) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return t.Keep.Has(trial.Sample) && r.Audits() && len(x.Startups) > 0 && stoppedShort(x.Outcome) &&
+		(!r.auditOf(t.Of.Name).stopsAfresh || isStuck(x.Outcome))
 }
 
 // auditStop is Audit for a run that has stopped short. If it does so again, the digests may differ: memory is sampled in real time.
-func (p *Pool) auditStop(q Request, restored *outcome.Outcome) (Answer, error) {
-	fresh, _, err := p.run(q, true)
+func (r *Runner) auditStop(t trial.Trial, restored *outcome.Outcome) (trial.Result, error) {
+	fresh, err := r.Run(t.For(trial.Audit))
 	switch {
 	case err != nil:
 		return fresh, err
 	case !stoppedShort(fresh.Outcome):
-		return fresh, p.compare(q, restored, fresh.Outcome)
+		return fresh, r.compare(t, restored, fresh.Outcome)
 	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.auditOf(q.Scenario).stopsAfresh = true
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.auditOf(t.Of.Name).stopsAfresh = true
 	return fresh, nil
 }
 
 // FinishAudits is for a hunt that has found nothing. It returns the number of scenarios of real processes in which a snapshot has
 // hidden a failure. It audits the latest run of a hunt that was too short to have a sample. If any audit has shown that snapshots
 // change runs, the recent passes prove nothing, and it repeats them. A scenario also counts if an error cuts that short.
-func (p *Pool) FinishAudits() (hidden int, _ error) {
-	p.mu.Lock()
-	scenarios := slices.Sorted(maps.Keys(p.audits))
-	p.mu.Unlock()
+func (r *Runner) FinishAudits() (hidden int, _ error) {
+	r.mu.Lock()
+	scenarios := slices.Sorted(maps.Keys(r.audits))
+	r.mu.Unlock()
 	for _, scenario := range scenarios {
-		found, err := p.finishAudit(scenario)
+		found, err := r.finishAudit(scenario)
 		if found {
 			hidden++
 		}
@@ -127,37 +142,37 @@ func (p *Pool) FinishAudits() (hidden int, _ error) {
 	return hidden, nil
 }
 
-func (p *Pool) finishAudit(scenario string) (hidden bool, _ error) {
-	p.mu.Lock()
-	a := p.auditOf(scenario)
+func (r *Runner) finishAudit(scenario string) (hidden bool, _ error) {
+	r.mu.Lock()
+	a := r.auditOf(scenario)
 	recent, short := a.recent, !a.sampled && a.isolation == nil && len(a.recent) > 0
 	a.recent, a.sampled = nil, a.sampled || short
-	p.mu.Unlock()
+	r.mu.Unlock()
 	if short {
 		last := recent[len(recent)-1]
-		fresh, err := p.Audit(last.request, last.outcome)
+		fresh, err := r.auditAs(last.trial.For(trial.FinalAudit), last.outcome)
 		if err != nil || last.hid(fresh.Outcome) {
 			return err == nil, err
 		}
 		recent = recent[:len(recent)-1]
 	}
-	p.mu.Lock()
+	r.mu.Lock()
 	due := a.copiesDiffer && len(recent) > 0
-	p.mu.Unlock()
+	r.mu.Unlock()
 	if !due {
 		return false, nil
 	}
-	return p.repeatAfresh(scenario, recent)
+	return r.repeatAfresh(scenario, recent)
 }
 
 // repeatAfresh repeats runs in new processes, until one shows what its snapshot has hidden.
-func (p *Pool) repeatAfresh(scenario string, runs []pastRun) (hidden bool, _ error) {
-	printable.Fprintf(p.Notices, "zoobreak: %s: repeating %d of the earlier runs without a snapshot\n", scenario, len(runs))
-	for batch := range slices.Chunk(runs, p.Size()) {
+func (r *Runner) repeatAfresh(scenario string, runs []pastRun) (hidden bool, _ error) {
+	printable.Fprintf(r.Notices(), "zoobreak: %s: repeating %d of the earlier runs without a snapshot\n", scenario, len(runs))
+	for batch := range slices.Chunk(runs, r.Size()) {
 		fresh, errs := make([]*outcome.Outcome, len(batch)), make([]error, len(batch))
 		var running sync.WaitGroup
 		for i, x := range batch {
-			running.Go(func() { fresh[i], errs[i] = p.RunFresh(x.request) })
+			running.Go(func() { fresh[i], errs[i] = r.Outcome(x.trial.For(trial.FinalAudit)) })
 		}
 		running.Wait()
 		if err := errors.Join(errs...); err != nil {
@@ -165,7 +180,7 @@ func (p *Pool) repeatAfresh(scenario string, runs []pastRun) (hidden bool, _ err
 		}
 		for i, x := range batch {
 			if x.hid(fresh[i]) {
-				printable.Fprintf(p.Notices, "zoobreak: %s: seed %s does not pass without a snapshot (%s)\n", scenario, x.outcome.Seed, difference(x.outcome, fresh[i]))
+				printable.Fprintf(r.Notices(), "zoobreak: %s: seed %s does not pass without a snapshot (%s)\n", scenario, x.outcome.Seed, difference(x.outcome, fresh[i]))
 				return true, nil
 			}
 		}

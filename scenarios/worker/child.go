@@ -1,0 +1,223 @@
+package worker
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
+	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/traceback"
+	"github.com/zoobreak/zoobreak/sim/guest"
+)
+
+// child is one worker process.
+type child struct {
+	cmd     *exec.Cmd
+	in      io.WriteCloser
+	answers *json.Decoder
+	out     io.Closer
+	stderr  tail
+	asked   bool // it has run something and not yet said that it is ready
+	slow    bool // its run has real processes
+	output  func(history.OutputLine)
+
+	hasSnapshots bool
+	startups     []tape.Key // of which it has snapshots
+
+	patience time.Duration
+	deadline time.Time   // zero: none
+	gaveUp   atomic.Bool // it was killed because it said nothing
+	unwatch  func() bool // ends the watch for an interrupt; nil outside a pool
+	release  func()      // frees its lifeline
+}
+
+func start(cmd *exec.Cmd, way string, patience time.Duration) (*child, error) {
+	inR, inW, err := os.Pipe()
+	if err != nil {
+		return nil, err
+	}
+	outR, outW, err := os.Pipe()
+	if err != nil {
+		return nil, err
+	}
+	c := &child{cmd: cmd, in: inW, out: outR, answers: json.NewDecoder(bufio.NewReaderSize(outR, 1<<16)), patience: patience}
+	// The last word on a variable wins: the user's on the collector, the command's on everything.
+	collector := []string{fmt.Sprintf("GOGC=%d", GCPercent), "GOMEMLIMIT=" + heapLimit}
+	cmd.Env = slices.Concat(collector, os.Environ(), []string{Env + "=" + way, "GODEBUG=" + guest.Godebug, "GOMAXPROCS=1"}, cmd.Env)
+	cmd.Stderr = &c.stderr
+	give(cmd, way, inR, outW)
+	c.release, err = lifeline.Start(cmd)
+	inR.Close()
+	outW.Close()
+	if err != nil {
+		inW.Close()
+		outR.Close()
+		return nil, fmt.Errorf("worker: cannot start %s: %w", cmd.Path, err)
+	}
+	return c, nil
+}
+
+// ask sends a request and waits for the outcome.
+func (c *child) ask(q controlRequest) (a answer, err error) {
+	c.slow = false
+	timer := c.killIfSilent()
+	defer timer.Stop()
+	if err := json.NewEncoder(c.in).Encode(q); err != nil {
+		return a, err
+	}
+	c.asked = true
+	if err = c.answers.Decode(&a); err == nil && a.Slow {
+		c.slow, a = true, answer{}
+		timer.Reset(c.left())
+		err = c.answers.Decode(&a)
+	}
+	for ; err == nil && a.Printed != nil; err = c.answers.Decode(&a) {
+		if c.output != nil {
+			c.output(*a.Printed)
+		}
+		a = answer{}
+	}
+	return a, err
+}
+
+// killIfSilent kills the child unless the timer is stopped in time.
+func (c *child) killIfSilent() *time.Timer {
+	return time.AfterFunc(c.left(), func() {
+		c.gaveUp.Store(true)
+		c.cmd.Process.Kill()
+	})
+}
+
+// left is how long the child may be silent from now on.
+func (c *child) left() time.Duration {
+	left := c.patience
+	if c.slow {
+		left *= slowFactor
+	}
+	if c.deadline.IsZero() {
+		return left
+	}
+	return min(left, time.Until(c.deadline))
+}
+
+// ready waits until the worker has wound down its last run; false means that it ended.
+func (c *child) ready() bool {
+	if !c.asked {
+		return true
+	}
+	defer c.killIfSilent().Stop()
+	var a answer
+	err := c.answers.Decode(&a)
+	c.asked = false
+	return err == nil && a.Ready
+}
+
+// end closes the worker's input, on which it ends, and makes sure that it does.
+func (c *child) end() {
+	c.in.Close()
+	timer := time.AfterFunc(5*time.Second, func() { c.cmd.Process.Kill() })
+	defer timer.Stop()
+	c.cmd.Wait()
+	c.release()
+	c.out.Close()
+	if c.unwatch != nil {
+		c.unwatch()
+	}
+}
+
+// lost is the outcome of a run whose worker ended without one.
+func lost(q Request, c *child) *outcome.Outcome {
+	if o := crashedFromOutside(q, c.stderr.String()); o != nil {
+		return o
+	}
+	if c.slow && c.gaveUp.Load() {
+		return tooSlow(q, slowFactor*c.patience)
+	}
+	what, why := "crashed", cmp.Or(firstPanic(c.stderr.String()), c.cmd.ProcessState.String())
+	if c.gaveUp.Load() {
+		what, why = "hung", fmt.Sprintf("it had said nothing for %v", c.patience)
+	} else if c.cmd.ProcessState.ExitCode() == exitRunaway {
+		what = "hung"
+	}
+	where := culprit(c.stderr.String())
+	if where != "" {
+		where = ", in " + where
+	}
+	f := outcome.Finding{
+		Checker: "worker", Rule: "worker-" + what, Class: outcome.Bug,
+		Signature: "worker-" + what + ": " + scenarios.Shape(why),
+		Message:   "the process that ran this plan " + what + ": " + why + where,
+		Quote:     "A program under test neither crashes nor hangs its process.",
+	}
+	if what == "crashed" {
+		_, f.Stack = traceback.Parse(c.stderr.String())
+	}
+	o := &outcome.Outcome{Scenario: q.Scenario, Seed: q.label(), Checks: []outcome.Check{failedCheck(f)}, Faults: []outcome.FaultCount{}, Plan: q.Plan}
+	o.Settle(0)
+	return o
+}
+
+// failedCheck is the check that has found this, and looked at nothing else.
+func failedCheck(f outcome.Finding) outcome.Check {
+	check := outcome.Check{Name: f.Checker, Examined: 1, Findings: []outcome.Finding{f}}
+	check.Settle()
+	return check
+}
+
+// label names the seed that the request's plan is of.
+func (q Request) label() string {
+	if p, err := scenarios.ParsePlan(q.Plan); err == nil {
+		return p.Seed
+	}
+	return q.Seed.String()
+}
+
+// firstPanic picks the line that says why, and where.
+func firstPanic(stderr string) string {
+	lines := strings.Split(strings.TrimSpace(strings.TrimPrefix(stderr, coverageWarning)), "\n")
+	for _, l := range lines {
+		if strings.HasPrefix(l, "panic:") || strings.HasPrefix(l, "fatal error:") {
+			return l
+		}
+	}
+	return lines[len(lines)-1]
+}
+
+// tail keeps the last bytes of a stream. It is written by the goroutine that copies a
+// child's output and read after the child ended.
+type tail struct {
+	mu  sync.Mutex
+	buf bytes.Buffer
+}
+
+const tailSize = 1 << 16
+
+func (t *tail) Write(b []byte) (int, error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.buf.Write(b)
+	if extra := t.buf.Len() - tailSize; extra > 0 {
+		t.buf.Next(extra)
+	}
+	return len(b), nil
+}
+
+func (t *tail) String() string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.buf.String()
+}
