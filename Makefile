@@ -106,7 +106,7 @@ PLANS =
 # Flags for make verdicts, such as VERDICTS='-run TierB -programs 7,20..29 -show'.
 VERDICTS =
 
-.PHONY: verdicts changed bin/zoobreak last-release dist java example-plans go-suite controls field libraries python-checks real-builds test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: verdicts changed bin/zoobreak last-release dist java example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -135,6 +135,7 @@ help:
 	@echo '  make verdicts            check the verdicts of over 1,000 generated tests; needs kazoo, pytest, junit5 and libzookeeper-java'
 	@echo '  make last-release        compare the verdicts and the CPU time of correct tests with $(LAST_RELEASE); needs kazoo, Curator and Redis'
 	@echo '  make real-builds         test both libraries with Java 8 to 25, JUnit 5 and 6, Maven, Gradle, Kotlin, Spring, and Python 3.9 and 3.15'
+	@echo '  make newest              run failing and passing projects with the newest releases of all tools (NEWEST=go runs one part)'
 	@echo '  make race-long           run all tests of the packages that use goroutines with the race detector'
 	@echo '  make fuzz                compare the checkers with a brute-force search; fuzz lost replies and crash recovery'
 	@echo '  make mutants             mutate the checkers and list the mutants that no test kills (MUTANTS=-help)'
@@ -235,6 +236,10 @@ real-builds:
 	mvn -B -q -f cmd/zoobreak/packages/java install -DskipTests
 	scripts/java-builds.sh
 	scripts/python-versions.sh
+
+# It takes whatever is newest, so it can fail without a change here. CI leaves it out, and a scheduled workflow runs it.
+newest:
+	$(QUICK) scripts/newest.sh $(NEWEST)
 
 # It installs the artifact into the local Maven repository, where the tests' projects find it.
 # Maven ends before the optimizing compiler of its JVM pays off.

@@ -5,7 +5,7 @@
   <properties><maven.compiler.source>8</maven.compiler.source><maven.compiler.target>8</maven.compiler.target></properties>
   <dependencies>
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-framework</artifactId><version>5.9.0</version></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${jupiter.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${framework.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.github.zoobreak</groupId><artifactId>zoobreak</artifactId><version>0.1.0-SNAPSHOT</version><scope>test</scope></dependency>
   </dependencies>
   <build><plugins><plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.3</version></plugin></plugins></build>

@@ -39,28 +39,35 @@ func TestGoTestOfALock(t *testing.T) {
 	require.Error(t, err, "the saved plan did not fail in %d runs:\n%s", replays, out)
 	failure(t, out)
 
+	fixTheLock(t, dir)
+	out, err = inModule(dir, "test", "-count=1")
+	require.NoError(t, err, out)
+}
+
+func fixTheLock(t *testing.T, dir string) {
 	fixed := goBlock(t, document(t, "README.md"), hunted)
 	for _, diff := range blocksOf(t, "docs/go-test.md", "diff")[:2] {
 		fixed = patched(t, fixed, diff)
 	}
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(fixed), 0o666))
-	out, err = inModule(dir, "test", "-count=1")
-	require.NoError(t, err, out)
 }
 
 var tierB = flags.Bool("soak.exact", false, "run the test of README.md in tier B as well")
 
-// In tier B it breaks the lock, too, and a replay is the very same run.
+// In tier B it breaks the lock, too, and a replay is the very same run. With the fix it passes.
 func TestGoTestOfALockInTierB(t *testing.T) {
 	t.Parallel()
 	if !*tierB {
 		t.Skip("it takes most of a minute: make readme-exact")
 	}
 	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
-	exactly := func(args ...string) string {
+	run := func(args ...string) ([]byte, error) {
 		c := exec.Command(zoobreak, append([]string{"test", "--tier", "B", "-v", "-vet=off"}, args...)...)
 		c.Dir, c.Env = dir, moduleEnv()
-		out, err := c.CombinedOutput()
+		return c.CombinedOutput()
+	}
+	exactly := func(args ...string) string {
+		out, err := run(args...)
 		require.Error(t, err, "the lock of the page held:\n%s", out)
 		failure(t, string(out))
 		return string(out)
@@ -71,6 +78,10 @@ func TestGoTestOfALockInTierB(t *testing.T) {
 	require.NotEmpty(t, plan, found)
 	require.NotEmpty(t, digest, found)
 	require.Contains(t, exactly(plan), digest)
+
+	fixTheLock(t, dir)
+	out, err := run()
+	require.NoError(t, err, "%s", out)
 }
 
 // replays is how often the saved plan is run until it fails. The page promises for guests

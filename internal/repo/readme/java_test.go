@@ -34,7 +34,7 @@ func mavenProjectOf(t *testing.T, pom string) *tutorial {
 	x := openTutorial(t, javaTutorial, "mvn --version")
 	x.env = []string{"HOME=" + os.Getenv("HOME"), "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"}
 	x.expect("mkdir -p src/main/java src/test/java .mvn", 0, "")
-	x.write("pom.xml", pom)
+	x.write("pom.xml", withOtherVersions(pom))
 	if os.Getenv("MAVEN_FETCHED") == "" {
 		x.write("src/test/java/FetchTest.java", "public class FetchTest { @"+testAnnotationOf(pom)+" public void fetches() {} }")
 		out, err := exec.Command("mvn", "-B", "-q", "-f", x.dir, "test").CombinedOutput()
@@ -57,6 +57,15 @@ func testAnnotationOf(pom string) string {
 		return "org.testng.annotations.Test"
 	}
 	return "org.junit.jupiter.api.Test"
+}
+
+func withOtherVersions(pom string) string {
+	for pair := range strings.FieldsSeq(os.Getenv(versionsEnv)) {
+		artifact, version, _ := strings.Cut(pair, "=")
+		beginning := "<artifactId>" + artifact + "</artifactId><version>"
+		pom = regexp.MustCompile(regexp.QuoteMeta(beginning)+"[^<]*").ReplaceAllLiteralString(pom, beginning+version)
+	}
+	return pom
 }
 
 func TestMavenRunsTheJavaTutorial(t *testing.T) {

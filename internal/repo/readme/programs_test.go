@@ -3,6 +3,7 @@
 package readme
 
 import (
+	"cmp"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,6 +21,12 @@ import (
 var (
 	runBlock     = regexp.MustCompile("(?s)<!-- internal/repo/readme runs this block -->\n```\\w+\n(.*?)```")
 	shownCommand = regexp.MustCompile(`(?m)^    (zoobreak (?:hunt|replay) .*)$`)
+)
+
+// scripts/newest.sh runs the README's examples with other releases by these variables.
+const (
+	pathEnv     = "README_TESTS_PATH" // the directories of programs, in place of the system's
+	versionsEnv = "ARTIFACT_VERSIONS" // for a POM, as in "junit-jupiter=6.1.3 maven-surefire-plugin=3.7.0"
 )
 
 // tutorial is a directory in which a page's commands are run, with the system's programs and without Go.
@@ -52,7 +59,8 @@ func (x *tutorial) write(name, content string) {
 
 func (x *tutorial) sh(line string) (out string, code int) {
 	c := exec.Command("sh", "-c", line)
-	c.Dir, c.Env = x.dir, append([]string{"PATH=" + filepath.Dir(zoobreak) + ":/usr/bin:/bin"}, x.env...)
+	programs := cmp.Or(os.Getenv(pathEnv), "/usr/bin:/bin")
+	c.Dir, c.Env = x.dir, append([]string{"PATH=" + filepath.Dir(zoobreak) + ":" + programs}, x.env...)
 	b, _ := c.CombinedOutput() // the code says how it ended
 	return string(b), c.ProcessState.ExitCode()
 }

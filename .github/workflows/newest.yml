@@ -1,0 +1,23 @@
+# Tries the newest releases of Go, Python, Java and their tools. It can fail without a change here, so no merge waits for it.
+name: newest
+on:
+  schedule:
+    - cron: "17 4 * * 1"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  newest:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v5
+        with:
+          go-version: stable
+      - uses: mamba-org/setup-micromamba@v2
+      - name: Allow the network namespaces in which real processes run
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: make newest

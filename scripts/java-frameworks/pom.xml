@@ -1,0 +1,32 @@
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>org.example</groupId><artifactId>shop</artifactId><version>1</version>
+  <properties><maven.compiler.release>17</maven.compiler.release><project.build.sourceEncoding>UTF-8</project.build.sourceEncoding></properties>
+  <dependencies>
+    <dependency><groupId>org.apache.curator</groupId><artifactId>curator-framework</artifactId><version>5.9.0</version></dependency>
+    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.9.5</version></dependency>
+    <dependency><groupId>com.github.zoobreak</groupId><artifactId>zoobreak</artifactId><version>0.1.0-SNAPSHOT</version><scope>test</scope></dependency>
+  </dependencies>
+  <build><plugins><plugin><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin></plugins></build>
+  <!-- A profile has one framework, and nothing of the others. Its tests are in src/PROFILE, which the script moves to src/test. -->
+  <profiles>
+    <profile>
+      <id>jupiter</id>
+      <dependencies>
+        <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${framework.version}</version><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>junit4</id>
+      <dependencies>
+        <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>${framework.version}</version><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>testng</id>
+      <dependencies>
+        <dependency><groupId>org.testng</groupId><artifactId>testng</artifactId><version>${framework.version}</version><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>
