@@ -104,3 +104,13 @@ func TestTheFailureOfAnObservingRunIsRunAndCountedOnce(t *testing.T) {
 	require.Equal(t, map[string]int{bug.finding().Signature: 1}, p.Failing)
 	require.Zero(t, p.lostEntries())
 }
+
+func TestAnObservingRunThatFailsOnlyInALaterRepetitionFailsTheHunt(t *testing.T) {
+	t.Parallel()
+	bug := scriptedBug{1, outcome.Bug, luck}
+	p := script{Kind: "in Go", Bugs: []scriptedBug{bug}, Seeds: 12, Workers: 1, KeepGoing: true}.play("", 0)
+	require.NoError(t, p.err)
+	require.Equal(t, verdict.Fail, p.Verdict().Status)
+	require.Equal(t, map[string]int{bug.finding().Signature: 1}, p.Failing)
+	require.Len(t, p.found, 1)
+}

@@ -38,6 +38,7 @@ const (
 	anyFault   need = "any fault"
 	noFault    need = "no fault" // as in an observing run
 	longOutage need = "a further run's duration"
+	luck       need = "no fault, and luck" // the first repetition of an observing run lacks it
 )
 
 func (b scriptedBug) finding() outcome.Finding {
@@ -45,7 +46,7 @@ func (b scriptedBug) finding() outcome.Finding {
 }
 
 func (b scriptedBug) showsIn(p *scenarios.Plan) bool {
-	shows := map[need]bool{anyFault: hasFaults(p), noFault: !hasFaults(p), longOutage: time.Duration(p.Duration) > scriptedDuration}
+	shows := map[need]bool{anyFault: hasFaults(p), noFault: !hasFaults(p), luck: !hasFaults(p), longOutage: time.Duration(p.Duration) > scriptedDuration}
 	return p.Seed == fmt.Sprint(b.Seed) && shows[b.Needs]
 }
 
@@ -200,8 +201,12 @@ func (w *scriptedWorkers) answer(o lab.Order) (x trial.Result, err error) {
 
 func (w *scriptedWorkers) outcomeOf(o lab.Order, p *scenarios.Plan) *outcome.Outcome {
 	check := outcome.Check{Name: "scripted", Examined: 1}
+	isRepeat := func(o lab.Order) bool { return o.Purpose == trial.Repeat }
+	isFirstRepeat := slices.IndexFunc(w.orders, isRepeat) == len(w.orders)-1
+	exact := o.Of.Exact
 	for _, b := range w.Bugs {
-		if b.showsIn(p) {
+		exact = exact && b.Needs != luck
+		if b.showsIn(p) && (b.Needs != luck || !isFirstRepeat) {
 			check.Findings = append(check.Findings, b.finding())
 		}
 	}
@@ -209,7 +214,7 @@ func (w *scriptedWorkers) outcomeOf(o lab.Order, p *scenarios.Plan) *outcome.Out
 		check.Findings = append(check.Findings, outcome.Finding{Checker: "scripted", Rule: "planted", Class: outcome.Bug, Signature: "planted"})
 	}
 	check.Settle()
-	out := &outcome.Outcome{Scenario: o.Of.Name, Seed: p.Seed, Exact: o.Of.Exact, Tier: o.Of.Tier, Events: 1000, Checks: []outcome.Check{check}}
+	out := &outcome.Outcome{Scenario: o.Of.Name, Seed: p.Seed, Exact: exact, Tier: o.Of.Tier, Events: 1000, Checks: []outcome.Check{check}}
 	out.Digest = fmt.Sprint(crc32.ChecksumIEEE(o.Plan), o.Plan == nil)
 	for _, c := range p.Faults {
 		out.Faults = append(out.Faults, outcome.FaultCount{Kind: string(c.Kind), Armed: 1, Fired: 1, Mattered: 1})

@@ -38,15 +38,19 @@ type repeat[T any] struct {
 	Without T      `json:"without"`
 }
 
-// repeatIn returns nil unless a seed has repeated an observing run. Those come after all of its own runs.
+// repeatIn returns nil unless the failure of a repeated observing run stands for a seed. Those runs come after all of its own.
+// The name includes their findings, because in tier A the repetition of a later seed may show others.
 func (c *Config) repeatIn(runs []judgedRun, whole seedResult, observed []observation) *repeat[seedResult] {
 	i := slices.IndexFunc(runs, func(run judgedRun) bool { return run.repeats != "" })
-	if i < 1 {
+	if i < 1 || whole.repeats == "" {
 		return nil
 	}
 	r := &repeat[seedResult]{Name: "repeat of " + whole.Outcome.Scenario, Without: c.merge(runs[:i])}
 	for _, run := range runs[i:] {
 		r.Name += run.repeats
+		for _, f := range run.Outcome.Findings() {
+			r.Name += fmt.Sprint(keyOf(f))
+		}
 	}
 	r.Without.Shared = whole.Shared
 	for _, o := range observed {
