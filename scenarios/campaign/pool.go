@@ -17,6 +17,9 @@ import (
 // This file is the one adapter between the released API, which speaks of pools and requests, and trials.
 
 func runnerOf(ctx context.Context, pool *worker.Pool) *lab.Runner {
+	if pool == nil { // a caller needs none for work without runs, such as PlanOf without guests
+		return lab.New(nil).Runner(ctx)
+	}
 	return private.Of(pool).Lab.Runner(ctx)
 }
 
@@ -76,6 +79,9 @@ func Search(ctx context.Context, pool Runner, strategy search.Strategy, bugs []s
 	w.keepsAll = true
 	w.run = func(j job) (seedResult, error) {
 		x, err := h.runner.Run(j.first.For(trial.Foreign))
+		if j.first.Of.Processes && ctx.Err() != nil && trial.HaltOf(err) == trial.Interrupted { // the caller has ended the search
+			err = errDropped
+		}
 		return seedResult{judgedRun: judgedRun{Answer: x.Answer}}, err
 	}
 	return h.execute(w)

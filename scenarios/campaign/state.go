@@ -55,9 +55,12 @@ func (r *Repro) Recurs(ctx context.Context, pool *worker.Pool) (variant *scenari
 
 func recurs(r *lab.Runner, of trial.Profile, saved *scenarios.Plan, signature string) (variant *scenarios.Plan, runs int, err error) {
 	for runs < redraws {
-		runs++
-		p := redrawn(saved, 0, uint64(runs))
+		p := redrawn(saved, 0, uint64(runs+1))
 		out, err := r.Outcome(of.Trial(trial.Neighbor, p, 0))
+		if err != nil && err == r.Context().Err() { // the run has not begun, and callers may compare this error with ==
+			return nil, runs, err
+		}
+		runs++
 		if err != nil {
 			return nil, runs, fmt.Errorf("with other latencies: %w", err)
 		}

@@ -201,5 +201,5 @@ func listed(signatures []string) string {
 	if len(signatures) == 0 {
 		return "no finding"
 	}
-	return fmt.Sprintf("%t", strings.Join(signatures, ", "))
+	return fmt.Sprintf("%q", strings.Join(signatures, ", "))
 }
