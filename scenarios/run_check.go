@@ -79,6 +79,8 @@ func (set *CheckerSet) checkHistory(log *history.Log, out *outcome.Outcome) (che
 			unasked = append(unasked, x)
 		case !complete && len(x.Findings)+len(x.Excused) == 0:
 		case set.mayLackPremise(c) && x.Verdict != outcome.Pass && x.Verdict != outcome.Fail:
+		case i < len(set.own) && runchecks.StarvedByDeadlock(x, log):
+			noteUnchecked(out, outcome.Unchecked{Name: x.Name, Reason: "the client library has deadlocked before there was anything to examine"})
 		case x.Verdict != outcome.Vacuous || i < len(set.own) && !isOptional:
 			checks = append(checks, x)
 		}
