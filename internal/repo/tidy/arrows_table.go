@@ -228,7 +228,7 @@ var simulationArrows = []Arrow{
 	{"scenarios/internal/trial", to("scenarios history/outcome sim/fault sim/guest sim/divergence internal/host/trap/tape internal/lib/private"), "says what to run, and what kind of scenario that is"},
 	{"scenarios/internal/trial", to("scenarios/card scenarios/coverage scenarios/recovery scenarios/internal/clues scenarios/internal/patterns scenarios/internal/planner internal/cli/codecov internal/zookeeper/caveats"), "holds what a run gives"},
 	{"scenarios/internal/lab", to("scenarios scenarios/internal/trial scenarios/internal/planner history history/outcome internal/effort internal/host/trap/tape internal/lib/private"), "runs trials, and charges them"},
-	{"scenarios/internal/lab", to("scenarios/internal/judge checkers/programs internal/histories/properties internal/zookeeper/defects internal/lib/printable sim/divergence sim/guest"), "audits and control runs give the judge their evidence"},
+	{"scenarios/internal/lab", to("scenarios/internal/judge internal/warnings checkers/programs internal/histories/properties internal/zookeeper/defects internal/lib/printable sim/divergence sim/guest"), "audits and control runs give the judge their evidence"},
 	{"scenarios/worker", to("scenarios/internal/lab scenarios/internal/trial"), "carries trials, and wraps the runner for its released methods"},
 	{"scenarios/campaign", to("scenarios/internal/lab scenarios/internal/trial"), "asks for every run as a trial"},
 	{"scenarios", to("scenarios/internal/judge"), "tells it what the history does not say"},

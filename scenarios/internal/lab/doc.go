@@ -9,7 +9,7 @@
 // Does not own: processes (scenarios/worker), which trial comes next (scenarios/campaign), or what becomes of a finding
 // (scenarios/internal/judge).
 //
-// May import: trial, judge, scenarios and its parts. It has goroutines and reads the clock, but starts no process, so a test can
+// May import: trial, judge, warnings, scenarios and its parts. It has goroutines and reads the clock, but starts no process, so a test can
 // script its Workers.
 //
 // Start reading at: Runner.Run, then followUps.
