@@ -328,8 +328,8 @@ func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, i
 		own.title = "go-zookeeper/zk's Lock"
 	}
 	if p.verbose {
-		printAccount(p.out, p.speed(s, time.Duration(s.WallNS)), s, found)
 		fmt.Fprintln(p.out, activity.Purposes())
+		printAccount(p.out, p.speed(s, time.Duration(s.WallNS)), s, found)
 		printCode(p.out, s.Code, math.MaxInt)
 		printFindings(p.out, own, taught)
 		return

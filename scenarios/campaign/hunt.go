@@ -157,7 +157,8 @@ func (h *hunt) take(j job, r seedResult) (enough bool, _ error) {
 		return false, err
 	}
 	r.judgedRun = h.withoutSharing(j, r.judgedRun)
-	x := recordOfSeed(j, r)
+	x, alone := recordOfSeed(j, r), r.Outcome
+	alone.Exact, alone.Tier = of.Exact, of.Tier
 	if r.Repeat != nil && h.summary.shared[r.Repeat.Name] {
 		r = r.Repeat.Without
 	}
@@ -181,7 +182,7 @@ func (h *hunt) take(j job, r seedResult) (enough bool, _ error) {
 		h.Listen.Record(x)
 	}
 	if h.Listen.Run != nil {
-		h.Listen.Run(out)
+		h.Listen.Run(alone) // a seed has the same verdict in every hunt, whichever seed its failure is counted for
 	}
 	if h.Listen.Progress != nil {
 		h.summary.Findings = len(h.seen)
