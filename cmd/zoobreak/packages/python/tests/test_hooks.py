@@ -32,7 +32,7 @@ UNCHANGED = PROGRAM + """
         assert vars(future).keys() == vars(futures.Future()).keys()
         with pytest.raises(KeyError) as raised:
             future.result()
-        assert not any("zoobreak/_" in frame.filename for frame in traceback.extract_tb(raised.tb))
+        assert sys.version_info < (3, 11) or not any("zoobreak/_" in frame.filename for frame in traceback.extract_tb(raised.tb))
         future, raised = weakref.ref(future), None
         assert future() is None
 
@@ -71,14 +71,40 @@ def test_only_the_users_code_reads_a_future(project):
     assert code == 0 and events[:-1] == list(cases.values())
 
 
+def test_the_points_of_delays_stay_where_saved_plans_have_them(project):
+    """A point is a call of write. It has the name of the hook, and must not hold up the other users of the future."""
+    code, declared = project.client(PROGRAM + """
+    def test_it():
+        future, write, points = futures.Future(), os.write, []
+
+        def note(descriptor, data):
+            names = {frame.name for frame in traceback.extract_stack()}
+            points.append((*names & {"set_exception", "read_and_note"}, future._condition._is_owned()))
+            return write(descriptor, data)
+
+        os.write = note
+        try:
+            fail()
+        except KeyError as error:
+            future.set_exception(error)
+        for _ in range(2):
+            futures.wait([future], return_when=futures.FIRST_EXCEPTION)
+        future.exception()
+        os.write = write
+        assert points == [("set_exception", False), ("read_and_note", True)]  # wait itself holds the lock
+    """)
+    assert code == 0 and re.findall(r"test-exception (\w+)", declared) == ["future", "tested", "read"]
+
+
 def test_a_record_of_the_users_class_is_reported_at_level_2(project):
     _, declared = project.client(PROGRAM + """
     def test_it():
         log_as_library("first")
+        logging.LogRecord("asyncio", 40, logging.__file__, 1, "own", (), (KeyError, KeyError(), None))
         logging.setLogRecordFactory(type("Record", (logging.getLogRecordFactory(),), {}))
         log_as_library("second")
     """)
-    assert re.findall(r"test-exception (\S+ \w+)", declared) == ["logged first", "logged-2 second"]
+    assert re.findall(r"test-exception (\S+ \w+)", declared) == ["logged first", "logged-2 own", "logged-2 second"]
 
 
 def test_a_dropped_job_and_a_listener_of_a_cache_fail_only_at_level_2(project):

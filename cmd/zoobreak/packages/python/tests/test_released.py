@@ -38,7 +38,9 @@ def test_an_option_is_a_text_and_a_list(project, plugin):
             seeds, workers = pytestconfig.getoption("--zoobreak-seeds"), pytestconfig.option.zoobreak_workers
             assert seeds == "1..20" and ".." in seeds and seeds.split("..") == ["1", "20"] and int(workers) == 12
             assert seeds == ["1..20"] and list(workers) == ["3", "12"] and workers[-1] == "12" and len(seeds) == 1 and "1" not in workers
-            assert pytestconfig.getoption("--zoobreak-for") is None
+            assert isinstance(seeds, list) and seeds + ["7"] == ["1..20", "7"] and ["7"] + seeds == ["7", "1..20"]
+            assert __import__("json").dumps(seeds) == '["1..20"]' and __import__("copy").deepcopy(workers).pop() == "12"
+            assert "of " + workers == f"of {workers}" == "of 12" and pytestconfig.getoption("--zoobreak-for") is None
     """)
     flags = ["-p", pytest.importorskip("xdist.plugin").__name__, "-n1"] if plugin else []
     assert "1 passed" in project.pytest(*flags, "--zoobreak-seeds=1..20", "--zoobreak-workers=3", "--zoobreak-workers=12").stdout
@@ -55,6 +57,17 @@ def test_a_client_gets_an_argument_that_is_computed_from_a_variable(project):
             assert quota == 4096 and name == NAME
     """)
     assert "1 passed" in project.hunt(QUOTA_KB="4").stdout
+
+
+def test_the_hooks_of_a_session_run_once(project):
+    project.write("conftest.py", "def pytest_sessionfinish(): print('finished', file=open('sessions', 'a'))")
+    project.write("test_a.py", """
+        @pytest.mark.zoobreak(ensemble=False)
+        @pytest.mark.parametrize("name", ["QUOTA_KB"])
+        def test_it(name): pass
+    """)
+    assert "1 passed" in project.hunt(QUOTA_KB="4").stdout
+    assert (project.path / "sessions").read_text() == "finished\n"
 
 
 def test_a_test_with_two_failures_also_has_the_signature_of_its_teardown(project):
@@ -91,5 +104,5 @@ def test_an_ordered_test_runs_alone_if_its_set_up_needs_that(project):
     """)
     project.write("test_0.py", "@pytest.mark.order(1)\ndef test_elsewhere(): pass")
     out = project.hunt().stdout
-    assert "3 passed" in out and "test_second ran alone in spite of its order" in out
+    assert "3 passed" in out and "test_second ran alone in spite of its order" in out and "passes-on-retry" in out
     assert "test_second has an order, but" in out and "test_0.py::test_elsewhere does not run before it" in out

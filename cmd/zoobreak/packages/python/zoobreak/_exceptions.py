@@ -1,6 +1,7 @@
 """Reports the exceptions that the output of an inner pytest would not show. zoobreak decides which of them matter.
 
 These hooks run inside the user's calls. They raise no error, and leave the program's objects and tracebacks as they are.
+A thread can be delayed where a hook writes, and saved plans know that point by the hook's name. So neither may change.
 """
 from __future__ import annotations
 
@@ -11,9 +12,9 @@ import threading
 import traceback
 from collections.abc import Callable
 from concurrent.futures import Future
-from types import FrameType
+from types import CodeType
 
-from ._output import emit
+from ._output import emit, emit_aside
 from ._words import describe, is_users, join, message_of
 
 
@@ -37,11 +38,15 @@ def observe(look: Callable[[], None]) -> None:
         _thread.is_in_hook = False
 
 
-def report(event: str, error: BaseException, heading: str = "") -> None:
+def report(event: str, error: BaseException, heading: str = "", aside: bool = False) -> None:
     words = describe(error, message_of(error))
     if event.startswith("logged") and len(words) > 1:
         words += _catching_library(error)
-    emit("\nzoobreak:", join("test-exception", event, heading, type(error).__name__, *words))
+    line = "\nzoobreak: " + join("test-exception", event, heading, type(error).__name__, *words)
+    if aside:
+        emit_aside(line)
+    else:
+        emit(line)
 
 
 def _catching_library(error: BaseException) -> list[str | int]:
@@ -62,71 +67,98 @@ def watch_log() -> None:
     @functools.wraps(initialize)
     def initialize_and_look(self: logging.LogRecord, /, *arguments: object, **keywords: object) -> None:
         initialize(self, *arguments, **keywords)
-        observe(lambda: _look_at_record(self, factory))
+        observe(functools.partial(_look_at_record, self, sys._getframe(1).f_code, factory))
 
     setattr(logging.LogRecord, "__init__", initialize_and_look)
 
 
-def _look_at_record(record: logging.LogRecord, first_factory: object) -> None:
+def _look_at_record(record: logging.LogRecord, maker: CodeType, first_factory: object) -> None:
     """What the user's own code logs it has handled, unless that is an assertion."""
     error = record.exc_info[1] if isinstance(record.exc_info, tuple) and len(record.exc_info) == 3 else None
     if not isinstance(error, BaseException) or not (record.name == "asyncio" or _is_of_user(error)):
         return
     if isinstance(error, AssertionError) or not is_users(record.pathname):
         heading = record.msg if isinstance(record.msg, str) else ""  # any other object is formatted only if a handler wants it
-        # Level 1 of strict includes only the records that have come through the first factory.
-        is_level_1 = type(record) is logging.LogRecord or logging.getLogRecordFactory() is first_factory
-        report("logged" if is_level_1 else "logged-2", error, heading.partition("\n")[0])
+        heading = heading.partition("\n")[0]
+        if _is_from(first_factory, record, maker):
+            report("logged", error, heading)
+        else:
+            report("logged-2", error, heading, aside=True)
+
+
+def _is_from(first_factory: object, record: logging.LogRecord, maker: CodeType) -> bool:
+    """Level 1 of strict includes only the records that have come through the first factory. Other code names their class."""
+    if type(record).__name__ in maker.co_names and maker is not getattr(first_factory, "__code__", None):
+        return False
+    return type(record) in (logging.LogRecord, first_factory) or logging.getLogRecordFactory() is first_factory
+
+
+# The ids of the futures whose exceptions are unread, each with whether concurrent.futures.wait has looked at it.
+_unread: dict[int, bool] = {}
 
 
 def watch_futures() -> None:
-    """An executor keeps the exception of a task in its future, and says nothing if nobody reads that."""
-    setattr(Future, _StoredException.NAME, _StoredException())
-
-
-class _StoredException:
-    """The attribute in which a future keeps its exception. Unlike a wrapped method, it sees each read, and is in no traceback.
+    """An executor keeps the exception of a task in its future, and says nothing if nobody reads that.
 
     asyncio reads it to fill a future of its own, and then logs the exception if nobody reads that one.
     """
+    store = Future.set_exception
 
-    NAME = "_exception"
+    @functools.wraps(store)
+    def set_exception(self: Future[object], exception: BaseException | None) -> None:
+        observe(functools.partial(_note_stored, self, exception))
+        try:
+            store(self, exception)
+        except BaseException as raised:
+            _hide_frame(raised)
+            raise
 
-    def __init__(self) -> None:
-        self.unread: set[int] = set()  # the ids of futures; a new one at the same address begins by storing None
+    setattr(Future, "set_exception", set_exception)
+    for name in "result", "exception", "_get_snapshot":  # asyncio calls the last from Python 3.15 on
+        if hasattr(Future, name):
+            setattr(Future, name, _noting_read(getattr(Future, name)))
 
-    def __set__(self, future: object, value: object) -> None:
-        vars(future)[self.NAME] = value
-        self.unread.discard(id(future))
-        if isinstance(value, BaseException) and sys._getframe(1).f_code.co_name == "set_exception":
-            observe(functools.partial(self.note_stored, id(future), value))
 
-    def __get__(self, future: object, owner: object = None) -> object:
-        if future is None or self.NAME not in vars(future):
-            raise AttributeError(self.NAME)  # as without this hook
-        value = vars(future)[self.NAME]
-        if id(future) in self.unread:
-            observe(functools.partial(self.note_read, id(future), value, sys._getframe(1)))
-        return value
+def _noting_read(read: Callable[..., object]) -> Callable[..., object]:
+    @functools.wraps(read)
+    def read_and_note(self: Future[object], /, *arguments: object, **keywords: object) -> object:
+        try:
+            return read(self, *arguments, **keywords)
+        except BaseException as raised:
+            _hide_frame(raised)
+            raise
+        finally:
+            if id(self) in _unread:
+                caller = sys._getframe().f_back
+                is_wait = read.__name__ == "exception" and caller is not None and caller.f_globals.get("__name__") == Future.__module__
+                observe(functools.partial(_note_read, self, is_wait))
+            del self  # the exception refers to this frame, and would keep its future alive
 
-    def __delete__(self, future: object) -> None:
-        self.__get__(future)
-        del vars(future)[self.NAME]
+    return read_and_note
 
-    def note_stored(self, future: int, error: BaseException) -> None:
-        if _is_of_user(error):
-            self.unread.add(future)
+
+def _hide_frame(raised: BaseException) -> None:
+    """Takes a hook out of a traceback. Python before 3.11 puts it back."""
+    if raised.__traceback__ is not None:
+        BaseException.with_traceback(raised, raised.__traceback__.tb_next)
+
+
+def _note_stored(future: Future[object], error: object) -> None:
+    if getattr(future, "_state") in ("PENDING", "RUNNING"):  # any other future refuses it
+        _unread.pop(id(future), None)  # of an earlier future at this address
+        if isinstance(error, BaseException) and _is_of_user(error):
+            _unread[id(future)] = False
             report("future", error)
 
-    def note_read(self, future: int, error: BaseException, reader: FrameType) -> None:
-        if reader.f_code.co_name == "__repr__":
-            return
-        if reader.f_code.co_name == "exception" and _is_of_executors(reader.f_back):  # wait looks whether a task has failed
-            report("tested", error)
-            return
-        self.unread.discard(future)
-        report("read", error)
 
-
-def _is_of_executors(frame: FrameType | None) -> bool:
-    return frame is not None and frame.f_globals.get("__name__") == Future.__module__
+def _note_read(future: Future[object], is_wait: bool) -> None:
+    """The function wait only looks whether a task has failed."""
+    error, was_tested = getattr(future, "_exception"), _unread[id(future)]
+    if error is None or is_wait and was_tested:
+        return
+    if is_wait:
+        _unread[id(future)] = True
+        report("tested", error)
+    else:
+        del _unread[id(future)]
+        report("read", error, aside=was_tested)

@@ -39,24 +39,25 @@ class Handover(TypedDict, total=False):
 
 
 def hunt(item: pytest.Item, can_join: Callable[[pytest.Item], bool], attempt: Callable[[Handover, list[str]], Result]) -> Result:
-    """Hunts a test with as few others as it needs. An attempt also takes warnings of how the test differs from that in plain pytest."""
+    """Hunts a test with as few others as it needs. An attempt also takes warnings, each as KIND=TEXT."""
     handover = _expectation(item)
     of_file = [other for other in item.session.items if other is item or other.path == item.path and can_join(other) and _runs(other)]
     place = of_file.index(item)
     earlier, later = of_file[:place][:MAX_COMPANIONS], of_file[place + 1:][:MAX_COMPANIONS]
 
-    def together(tests: Sequence[pytest.Item], *differences: str) -> Result:
+    def together(tests: Sequence[pytest.Item], *warnings: str) -> Result:
         own = handover.copy()
         if len(tests) > 1:
             own["tests"] = [_name(test) for test in tests]
-        return attempt(own, [*differences, *_left_out(item, earlier)])
+        return attempt(own, [*warnings, *(f"test-differs={text}" for text in _left_out(item, earlier))])
 
     depends = bool(earlier) and _has_order(item) and not _has_plans_of_lone_test(item)
     result = together([*earlier, item] if depends else [item])
     if earlier and not depends and "without_faults" in result:
         result = together([*earlier, item])
     elif depends and result.get("without_faults") == "setup":  # its fixtures may count on a process of their own, as for a fixed port
-        alone = together([item], f"{item.name} ran alone in spite of its order, because its set-up fails after the earlier tests")
+        doubt = f"{item.name} ran alone in spite of its order, because its set-up fails after the earlier tests"
+        alone = together([item], f"passes-on-retry={doubt}")
         result = result if "without_faults" in alone else alone
     if later and result.get("without_faults") == "teardown":  # that of a shared fixture may check what all tests have done
         result = together([*earlier, item, *later])

@@ -28,6 +28,14 @@ def emit(*words: str | int | None) -> None:
     _write(_out, (" ".join(str(w) for w in words if w is not None) + "\n").encode(errors="surrogateescape"))
 
 
+def emit_aside(line: str) -> None:
+    """Writes a line at which no thread is delayed. Each call of write is such a point, so a new one would change saved plans."""
+    data = (line + "\n").encode(errors="surrogateescape")
+    with _lock:
+        while data:
+            data = data[os.writev(_out, [data]):]
+
+
 def emit_error(lines: str) -> None:
     _write(_error, lines.encode(errors="backslashreplace"))
 

@@ -1,7 +1,7 @@
 """Gives each setting an option of pytest. Releases add settings, so an option that the project has defined itself keeps its name."""
 from __future__ import annotations
 
-from collections.abc import Generator, Iterator
+from collections.abc import Generator
 from typing import Any
 
 import pytest
@@ -60,21 +60,18 @@ class SettingOptions:
         for name in ONCE_TEXTS:
             values = getattr(config.option, _destination(name), None)
             if name in self.names and isinstance(values, list) and values:
-                text = _Values(values[-1])
-                text.values = values
-                setattr(config.option, _destination(name), text)
+                setattr(config.option, _destination(name), _Values(values))
 
     pytest_configure = pytest.hookimpl(tryfirst=True)(configure)
 
     def send_to_workers(self, config: pytest.Config) -> None:
         """xdist can send only built-in types."""
-        vars(config.option).update({name: value.values for name, value in vars(config.option).items() if isinstance(value, _Values)})
+        vars(config.option).update({name: list(value) for name, value in vars(config.option).items() if isinstance(value, _Values)})
 
     pytest_xdist_setupnodes = pytest.hookimpl(optionalhook=True)(send_to_workers)
 
     def given(self, config: pytest.Config) -> dict[str, object]:
-        values = {name: config.getoption(_option(name)) or None for name in self.names}
-        return {name: list(value) if isinstance(value, _Values) else value for name, value in values.items()}
+        return {name: config.getoption(_option(name)) or None for name in self.names}
 
 
 def _without_options(args: list[str]) -> list[str]:
@@ -83,29 +80,36 @@ def _without_options(args: list[str]) -> list[str]:
     return [word for before, word in zip(["", *args], args) if before not in valued and str(word).partition("=")[0] not in options]
 
 
-class _Values(str):
-    """The values of an option. It is the text of the last one, and also the list of all. Where the two disagree it is the list."""
+class _Values(list[str]):
+    """The values of an option. Where a list has no answer, and for str(), it stands for the text of the last one."""
 
-    values: list[str]
+    def __str__(self) -> str:
+        return "".join(self[-1:])
 
-    def __iter__(self) -> Iterator[str]:
-        return iter(self.values)
+    def __int__(self) -> int:
+        return int(str(self))
 
-    def __len__(self) -> int:
-        return len(self.values)
+    def __float__(self) -> float:
+        return float(str(self))
 
-    def __getitem__(self, index: Any) -> Any:  # no type fits both a text and a list
-        return self.values[index]
+    def __getattr__(self, name: str) -> object:
+        if name.startswith("_"):  # such as the protocol of pickle
+            raise AttributeError(name)
+        return getattr(str(self), name)
+
+    def __add__(self, other: Any) -> Any:  # no type fits both a text and a list
+        return str(self) + other if isinstance(other, str) else list(self) + other
+
+    def __radd__(self, other: object) -> object:
+        return other + str(self) if isinstance(other, str) else NotImplemented
 
     def __contains__(self, part: object) -> bool:
         if isinstance(part, str) and not part[:1].isdigit():  # each value begins with a digit, so this is a separator or a unit
             return part in str(self)
-        return part in self.values
+        return part in list(self)
 
     def __eq__(self, other: object) -> bool:
-        return other in (str(self), self.values)
+        return other in (str(self), list(self))
 
     def __ne__(self, other: object) -> bool:
         return not self == other
-
-    __hash__ = str.__hash__

@@ -24,16 +24,23 @@ from ._words import is_users
 
 ANSWER = "ZOOBREAK_ARGUMENTS_FILE"  # where the pytest that only collects writes the sums
 MAX_SECONDS = 120
-# Clients have these too.
-SHARED = re.compile(r"PATH|HOME|LD_LIBRARY_PATH|JAVA_HOME|CLASSPATH|VIRTUAL_ENV|TZ|(PYTHON|PYENV_|PYTEST_|ZOOBREAK_).*")
+# Clients have these too, except for the shell's "_", which is a common text.
+SHARED = re.compile(r"_|PATH|HOME|LD_LIBRARY_PATH|JAVA_HOME|CLASSPATH|VIRTUAL_ENV|TZ|(PYTHON|PYENV_|PYTEST_|ZOOBREAK_).*")
 
 
 def sums_without_variables(item: pytest.Item, passed_on: Collection[str]) -> dict[str, str]:
     """Returns a sum for each argument, or none if the arguments cannot depend on a variable or need one."""
     lacking = sorted(name for name in _named_by_user() if name in os.environ and name not in passed_on and not SHARED.fullmatch(name))
-    if not lacking:
+    if not lacking or _has_session_hooks(item.config):
         return {}
     return _collect(tuple(collecting_pytest(item)), item.config.invocation_params.dir, tuple(lacking)).get(name_of(item), {})
+
+
+def _has_session_hooks(config: pytest.Config) -> bool:
+    """A second pytest would run them outside the simulator, where they may stop a server or remove a file that this one needs."""
+    hooks = config.hook.pytest_sessionstart, config.hook.pytest_sessionfinish, config.hook.pytest_unconfigure
+    codes = [getattr(each.function, "__code__", None) for hook in hooks for each in hook.get_hookimpls()]
+    return any(code is not None and is_users(code.co_filename) for code in codes)
 
 
 def _named_by_user() -> set[str]:

@@ -223,7 +223,7 @@ def keywords_near(wrong: object) -> str:
     return f"did you mean {near[0]}?" if near else "its keywords are " + ", ".join(KEYWORDS)
 
 
-def hunt_item(item: pytest.Item, options: Options, handover: _existing.Handover, differences: list[str]) -> Result:
+def hunt_item(item: pytest.Item, options: Options, handover: _existing.Handover, warnings: list[str]) -> Result:
     """Paths are relative to where pytest was started, so that the commands in reports work from there."""
     config, cwd = item.config, item.config.invocation_params.dir
     plans = plans_of(item)
@@ -244,7 +244,7 @@ def hunt_item(item: pytest.Item, options: Options, handover: _existing.Handover,
         *repeated("--checker", checker_of(item, options)),
         *options.hunt_flags(),
         *repeated("--warn=property-untested", left_out(item)),
-        *repeated("--warn=test-differs", differences),
+        *repeated("--warn", warnings),
     ]
     if options.scenario is None:
         return hunt_clients(item, options, flags, handover)
