@@ -47,7 +47,7 @@ func TestMavenRunsJUnit4Alone(t *testing.T) {
 	tests := slowtest.Size("Retry*,Variable*", "*Test")
 	out, exit := x.sh("MODE=broken mvn test -Dzoobreak.no-faults '-Dlistener=RetryTest$Server' -Dtest='" + tests + "'")
 	require.Equal(t, 1, exit, out)
-	require.Contains(t, out, slowtest.Size("Tests run: 2, Failures: 1, Errors: 0", "Tests run: 6, Failures: 2, Errors: 0"))
+	require.Contains(t, out, slowtest.Size("Tests run: 2, Failures: 1, Errors: 0", "Tests run: 8, Failures: 2, Errors: 0"))
 	require.Contains(t, out, "expected:<[good]> but was:<[broken]>")
 	require.Regexp(t, `passesTheSecondTime failed with AssertionError at RetryTest.java:\d+, and its framework retried it`, out)
 	require.NotRegexp(t, `\.passes\S*: (fail|skipped)`, out)
@@ -70,5 +70,7 @@ func TestMavenRunsTestNgAlone(t *testing.T) {
 	const listeners = "mvn test -Dzoobreak.no-faults -Dtest=ListenersTest -Dlistener='ListenersTest$'"
 	x.expect(settings+"2", 1, "passes-on-retry")
 	x.expect(listeners+"Audit", 1, "a server was left running")
-	x.expect(listeners+"Docker", 0, "the test has run without the build's ListenersTest")
+	for _, listener := range []string{"Docker", "Premise", "Switch"} {
+		x.expect(listeners+listener, 0, "the test has run without the build's ListenersTest")
+	}
 }

@@ -16,6 +16,22 @@ public class ListenersTest {
         public void onExecutionFinish() {}
     }
 
+    public static class Premise implements IExecutionListener {
+        public void onExecutionStart() { Assert.assertNull(System.getenv("ZOOBREAK_INSTANCE")); }
+
+        public void onExecutionFinish() {}
+    }
+
+    public static class Switch implements IInvokedMethodListener {
+        public void beforeInvocation(IInvokedMethod method, ITestResult result) {
+            if (System.getenv("ZOOBREAK_INSTANCE") != null) {
+                throw new SkipException("the variable that turns it on is missing");
+            }
+        }
+
+        public void afterInvocation(IInvokedMethod method, ITestResult result) {}
+    }
+
     public static class Audit implements IHookable {
         public void run(IHookCallBack test, ITestResult result) {
             test.runTestMethod(result);

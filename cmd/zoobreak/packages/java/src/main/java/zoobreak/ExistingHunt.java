@@ -76,7 +76,8 @@ final class ExistingHunt {
             String settings = handover.sinceEngine13();
             Result result = withCompanions();
             boolean mayLackSetUp = !handover.list(Handover.UNSELECTED).isEmpty();
-            if (settings.isEmpty() || !result.cannotPass() || result.isOfAssertion() && !mayLackSetUp) {
+            boolean mayBeHindered = result.isSkipped() || result.cannotPass() && (mayLackSetUp || !result.isOfAssertion());
+            if (settings.isEmpty() || !mayBeHindered) {
                 return result;
             }
             handover.removeSinceEngine13();

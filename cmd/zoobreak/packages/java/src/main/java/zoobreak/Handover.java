@@ -27,6 +27,8 @@ final class Handover {
     static final String UNSELECTED = "unselected";
     /** The key of the class that constructs the tests of TestNG. */
     static final String OBJECT_FACTORY = "object-factory";
+    /** The key of the suite's module for Guice. */
+    static final String PARENT_MODULE = "parent-module";
 
     /** What runs the test. */
     enum Framework { JUPITER, JUNIT4, TESTNG }
@@ -42,7 +44,7 @@ final class Handover {
     private static final String NAME = "name";
     private static final String DIFFERENCES = "differences";
     /** A test that has passed without these may fail with them. */
-    private static final List<String> SINCE_ENGINE_13 = Arrays.asList(FURTHER_LISTENERS, UNSELECTED, OBJECT_FACTORY);
+    private static final List<String> SINCE_ENGINE_13 = Arrays.asList(FURTHER_LISTENERS, UNSELECTED, OBJECT_FACTORY, PARENT_MODULE);
 
     private final Map<String, String> entries;
     private final Set<String> warnings = new TreeSet<>();
@@ -79,7 +81,7 @@ final class Handover {
 
     /** Names what the build gives this test, and would not have given it in engine 12. It is empty for most tests. */
     String sinceEngine13() {
-        Stream<String> classes = Stream.concat(list(FURTHER_LISTENERS).stream(), list(OBJECT_FACTORY).stream());
+        Stream<String> classes = Stream.of(FURTHER_LISTENERS, OBJECT_FACTORY, PARENT_MODULE).flatMap(key -> list(key).stream());
         return Stream.concat(classes, list(UNSELECTED).stream().limit(1).map(any -> "groups")).collect(Collectors.joining(", "));
     }
 

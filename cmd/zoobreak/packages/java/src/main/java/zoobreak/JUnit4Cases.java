@@ -69,7 +69,7 @@ final class JUnit4Cases {
         try {
             handover.put(byKey(arguments.get(id)));
             handover.addToList(POSITION, String.valueOf(new ArrayList<>(arguments.keySet()).indexOf(id)));
-        } catch (RuntimeException unreadable) { // also what an argument's toString throws
+        } catch (RuntimeException | StackOverflowError | LinkageError unreadable) { // also what an argument's toString throws
             handover.addDifference("zoobreak cannot read the arguments of this case, so they may differ in the simulator");
         }
     }
@@ -94,8 +94,8 @@ final class JUnit4Cases {
         try {
             String allCases = arguments.values().stream().distinct().flatMap(Stream::of).map(Values::describe).collect(Collectors.joining());
             return handover.corrections(byKey(values), ProcessState.ofOneCall(allCases));
-        } catch (RuntimeException withoutCopy) {
-            handover.warnings().add("in the simulator this case has other arguments than in the build;"
+        } catch (RuntimeException | StackOverflowError | LinkageError withoutCopy) {
+            handover.warnings().add("in the simulator this case may have other arguments than in the build;"
                 + " make the provider repeatable, or pass its variables with env");
             return Collections.emptyMap();
         }

@@ -31,7 +31,7 @@ final class ProcessState {
         this.keepsResources = keepsResources;
     }
 
-    /** Is for a provider that is not called again. Any number or path of its cases may then be of a server or a file that it has made. */
+    /** Is for a provider that is not called again. Any word of its cases may then be random, or name a server or a file that it has made. */
     static ProcessState ofOneCall(String allCases) { return new ProcessState(() -> Optional.of(allCases), true); }
 
     /** Returns the words of a text that seem to come from the variables of this process. */
@@ -48,8 +48,7 @@ final class ProcessState {
     boolean explains(String given, String own, List<String> fromVariables) {
         List<String> lacking = without(given, own);
         List<String> gained = without(own, given);
-        boolean hasNumberOrPath = own.contains("/") || gained.stream().anyMatch(word -> word.matches(".*\\d.*"));
-        boolean mayBeResource = keepsResources && hasNumberOrPath && !given.equals(own);
+        boolean mayBeResource = keepsResources && !given.equals(own) && (own.contains("/") || !gained.isEmpty());
         if (gained.isEmpty() && !mayBeResource) {
             return false;
         }

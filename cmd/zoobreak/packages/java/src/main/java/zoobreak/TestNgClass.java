@@ -124,7 +124,7 @@ final class TestNgClass extends ClassLoader implements Consumer<String> {
         handover.putFramework(Handover.Framework.TESTNG);
         listeners.handOver(test.getSuite(), handover);
         Optional.ofNullable(test.getSuite().getParentModule()).filter(name -> !name.isEmpty())
-            .ifPresent(name -> handover.addToList(TestNgRun.PARENT_MODULE, name));
+            .ifPresent(name -> handover.addToList(Handover.PARENT_MODULE, name));
         List<Class<?>> others = new ArrayList<>();
         test.getSuite().getTests().stream().flatMap(TestNgSuites::classesOf).map(XmlClass::getName).distinct()
             .forEach(name -> TestName.load(name).filter(each -> each != type && !Modifier.isAbstract(each.getModifiers())).ifPresent(others::add));

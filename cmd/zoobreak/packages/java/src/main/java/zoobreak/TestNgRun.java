@@ -22,8 +22,6 @@ import org.testng.xml.XmlTest;
 final class TestNgRun extends TestListenerAdapter implements IInvokedMethodListener {
     /** The key of the classes that set up the suite, or have groups on which the test depends. */
     static final String OTHER_CLASSES = "other-classes";
-    /** The key of the suite's module for Guice. */
-    static final String PARENT_MODULE = "parent-module";
 
     private final SimulatedTest test;
 
@@ -42,6 +40,11 @@ final class TestNgRun extends TestListenerAdapter implements IInvokedMethodListe
             testNg.run();
         } catch (RuntimeException ofConstructorOrListener) {
             test.fail(ofConstructorOrListener);
+        } catch (AssertionError | LinkageError e) {
+            if (test.handover.sinceEngine13().isEmpty() || !run.getPassedTests().isEmpty()) {
+                throw e;
+            }
+            test.fail(new IllegalStateException("TestNG cannot start: " + e, e)); // no check of the test, so a hunt without the listener follows
         }
         run.conclude();
     }
@@ -50,7 +53,7 @@ final class TestNgRun extends TestListenerAdapter implements IInvokedMethodListe
         XmlSuite suite = new XmlSuite();
         suite.setParameters(test.handover.configuration());
         Listeners.received(test.handover).forEach(suite::addListener);
-        test.handover.list(PARENT_MODULE).forEach(suite::setParentModule);
+        test.handover.list(Handover.PARENT_MODULE).forEach(suite::setParentModule);
         XmlClass own = new XmlClass(test.testClass);
         if (!test.runsWholeClass()) {
             test.companions.forEach(name -> own.getIncludedMethods().add(new XmlInclude(name, own.getIncludedMethods().size())));
