@@ -73,7 +73,7 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 	}
 	p = s.withSessionLimits(p)
 	if kind := s.forPlan(p).systemKind(); kind.commands && !kind.guests.HasInProcess() {
-		return runAndReadLogs(s, p, o)
+		return runAndCompareTasks(s, p, o)
 	}
 	return runOnce(s, p, o)
 }

@@ -139,4 +139,9 @@ func TestAnAssertionInAThreadFailsOnlyATestOfAFramework(t *testing.T) {
 		r := l.zoobreak("run", "--no-ensemble", "--no-faults")
 		require.Contains(t, r.out+r.err, want, command)
 	}
+	for task, want := range map[string]string{"purpose": warning, "late": finding} { // only the second needs a delay
+		l.program = strings.Fields("java -cp classes zoobreak.SimulatedTest " + task)
+		r := l.zoobreak("hunt", "--no-ensemble", "--with=threads", "--seeds=1..3", "--shrink=0")
+		require.Contains(t, r.out+r.err, want, task)
+	}
 }

@@ -19,6 +19,7 @@ type BackgroundCrash struct {
 	Command string `json:"command,omitempty"`
 	Failure Crash  `json:"failure"`
 	// OnPurpose says that the thread ran a task of a Java executor whose only statement throws an AssertionError.
+	// It is cleared if a run without faults has shown that the task needs them.
 	OnPurpose bool `json:"on_purpose,omitempty"`
 }
 
