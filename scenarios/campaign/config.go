@@ -14,6 +14,7 @@ import (
 
 // Config says what to hunt.
 type Config struct {
+	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
 	configPrivate
 
 	Scenarios []*scenarios.Scenario
