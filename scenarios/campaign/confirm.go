@@ -112,7 +112,8 @@ func (f *Found) keep(out *outcome.Outcome, signature string) {
 	if !shown {
 		return
 	}
-	if f.Reproduced++; f.Reproduced == 1 {
+	f.Reproduced++
+	if f.Reproduced == 1 {
 		f.Outcome, f.Finding = out, finding
 	}
 }

@@ -48,7 +48,8 @@ func (g *regression) search(c *checked, lost []string) (set *neighbors.Set, err 
 		if out, err = g.confirm(p, out); err != nil {
 			return tried, err
 		}
-		if tried.Result = g.resultOf(out); tried.Result == neighbors.Failed {
+		tried.Result = g.resultOf(out)
+		if tried.Result == neighbors.Failed {
 			c.Plan, c.Outcome = p, out
 		}
 		return tried, nil

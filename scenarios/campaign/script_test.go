@@ -183,7 +183,8 @@ func (w *scriptedWorkers) answer(o lab.Order) (x trial.Result, err error) {
 	var p *scenarios.Plan
 	switch {
 	case o.Try != nil:
-		if x.Outline = private.Of(w.truth).Outline(w.truth, *o.Try); x.Outline.Exists {
+		x.Outline = private.Of(w.truth).Outline(w.truth, *o.Try)
+		if x.Outline.Exists {
 			p, err = o.Source.Draw(w.truth)
 			x.Drawn = p.Compact()
 		}

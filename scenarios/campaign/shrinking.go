@@ -136,7 +136,8 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 		s.ahead.beginFrom(c)
 	}
 	out, err := s.run(c)
-	if s.err = err; err != nil {
+	s.err = err
+	if err != nil {
 		return false
 	}
 	f.Runs++

@@ -81,7 +81,8 @@ func (r *Runner) processesDue(t trial.Trial, o *outcome.Outcome) bool {
 		}
 		seen := *o // the caller changes the original
 		seen.Plan, seen.History, seen.Trace, seen.Records = nil, nil, nil, nil
-		if a.recent = append(a.recent, pastRun{t, &seen}); len(a.recent) > auditInterval {
+		a.recent = append(a.recent, pastRun{t, &seen})
+		if len(a.recent) > auditInterval {
 			a.recent = slices.Delete(a.recent, 0, 1)
 		}
 	}

@@ -41,7 +41,8 @@ const changesRun = trial.Sample | trial.FullObservation | trial.ProcessSites
 
 func (r *Runner) keyOf(t trial.Trial) key {
 	k := key{scenario: t.Of.Name, keep: t.Keep & changesRun, isolated: r.Isolation(t.Of.Name) != nil}
-	if k.source = string(t.Plan); t.Plan == nil { // only the tries of roots are reused, and their run names their plan
+	k.source = string(t.Plan)
+	if t.Plan == nil { // only the tries of roots are reused, and their run names their plan
 		k.source = fmt.Sprint(t.Try.Run)
 	}
 	return k
