@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -120,7 +121,7 @@ func (c *court) got(d *dialogue, f *history.Frame) {
 	h := wire.DecodeReplyHeader(wire.NewDecoder(f.Bytes))
 	if h.Xid == wire.XidNotification {
 		n, err := wire.DecodeNotification(f.Bytes)
-		if err != nil || n.Zxid != -1 && !c.version.Behaviors().EventsHaveZxid || n.State != wire.StateSyncConnected {
+		if err != nil || n.Zxid != -1 && !behaviors.Of(c.version).EventsHaveZxid || n.State != wire.StateSyncConnected {
 			c.wrong(d, watchContract, "form", []uint64{f.Seq}, "it received a malformed notification: %x", f.Bytes)
 		}
 		d.rest = append(d.rest, notice{f, n})

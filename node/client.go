@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/node/acl"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/prep"
@@ -120,7 +121,7 @@ func (n *Node) tellClient(c *client, x wire.Notification) {
 func (n *Node) hearRequest(c *client, frame []byte) {
 	req, err := wire.DecodeRequest(frame)
 	unreadable := errors.Is(err, wire.ErrNoHeader) || err != nil && (req.Op == wire.OpAuth || req.Op == wire.OpSASL)
-	forbidden := req.Op == wire.OpDeleteContainer && n.cfg.Version.Behaviors().ClosesOnDeleteContainer
+	forbidden := req.Op == wire.OpDeleteContainer && behaviors.Of(n.cfg.Version).ClosesOnDeleteContainer
 	if unreadable || forbidden {
 		n.dropClient(c)
 		return

@@ -4,13 +4,14 @@ import (
 	"cmp"
 	"unicode/utf16"
 
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 // multiRead answers each of its reads by itself. None leaves a watch. As in ZooKeeper, an error
 // on the way comes with the results before it.
 func (x *reading) multiRead(req *wire.Request) {
-	defaults := x.cfg.Version.Behaviors()
+	defaults := behaviors.Of(x.cfg.Version)
 	maxOps, maxBytes := cmp.Or(x.cfg.MultiReadOps, defaults.MultiReadOps), cmp.Or(x.cfg.MultiReadBytes, defaults.MultiReadBytes)
 	if maxOps > 0 && len(req.Ops) > maxOps {
 		x.reply.Err = wire.BadArguments

@@ -3,6 +3,7 @@ package node
 import (
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/node/acl"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/tree"
@@ -125,7 +126,7 @@ func (x *reading) exists(req *wire.Request) {
 		return
 	}
 	node := x.tree.Node(req.Path)
-	if node != nil && x.cfg.Version.Behaviors().ExistsNeedsRead && !x.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
+	if node != nil && behaviors.Of(x.cfg.Version).ExistsNeedsRead && !x.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
 		x.reply.Err = wire.NoAuth
 		return
 	}

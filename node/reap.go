@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/prep"
 	"github.com/zoobreak/zoobreak/node/tree"
@@ -28,7 +29,7 @@ func (c *Config) neverUsedMillis() int64 {
 	if c.Bugs.Has(bugs.NewContainersGo) {
 		return 1
 	}
-	return max(0, cmp.Or(c.NeverUsed, c.Version.Behaviors().NeverUsed).Milliseconds())
+	return max(0, cmp.Or(c.NeverUsed, behaviors.Of(c.Version).NeverUsed).Milliseconds())
 }
 
 // reap asks for the deletion of what is due, by the ordinary way of all requests: until it

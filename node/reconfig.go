@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/wire"
@@ -26,7 +27,7 @@ func (e ensemble) Reconfigure(r *wire.Reconfig) (text string, c wire.Code) {
 		return "", wire.ReconfigInProgress
 	}
 	asked := quorum.Asked(r)
-	asked.Secure = n.cfg.Version.Behaviors().SecureMembers
+	asked.Secure = behaviors.Of(n.cfg.Version).SecureMembers
 	if n.cfg.Bugs.Has(bugs.ReconfigsAnyVersion) {
 		asked.From = -1
 	}

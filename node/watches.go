@@ -1,6 +1,7 @@
 package node
 
 import (
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/watch"
@@ -88,7 +89,7 @@ func (x *reading) rearmExists(p wire.Path) {
 
 // catchUp reports a change that a client has missed. The watch is used up, also if the client gets no event.
 func (x *reading) catchUp(p wire.Path, node *tree.Node, event wire.EventType) {
-	if x.cfg.Version.Behaviors().CatchUpNeedsRead && !x.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
+	if behaviors.Of(x.cfg.Version).CatchUpNeedsRead && !x.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
 		return
 	}
 	x.tellClient(x.client, wire.Notification{Zxid: -1, Type: event, Path: p})

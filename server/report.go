@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/server/status"
 )
@@ -29,7 +30,7 @@ var builtAt = built()
 
 // version is what the server reports. Client libraries parse its three numbers to choose features.
 func (c *Config) version() status.Version {
-	return status.Version{Name: c.Version.Behaviors().Release + "-zoobreak", Built: builtAt}
+	return status.Version{Name: behaviors.Of(c.Version).Release + "-zoobreak", Built: builtAt}
 }
 
 // word answers a four-letter word.

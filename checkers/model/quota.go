@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 )
 
 // A quota is two nodes below /zookeeper/quota and the path that it is for: the limits,
@@ -105,7 +107,7 @@ var quotaSeparators = regexp.MustCompile(`[,;]+`)
 // badQuota reports whether a write to a node of limits or usage is refused.
 func (s *State) badQuota(path string, data []byte) bool {
 	isQuota := strings.HasPrefix(path, quotaRoot+"/") && (strings.HasSuffix(path, limitsName) || strings.HasSuffix(path, usageName))
-	if !isQuota || !s.cfg.Version.Behaviors().ChecksQuotaNodes {
+	if !isQuota || !behaviors.Of(s.cfg.Version).ChecksQuotaNodes {
 		return false
 	}
 	if parent(path) == quotaRoot || data == nil {

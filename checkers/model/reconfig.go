@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -44,7 +45,7 @@ func (t *transaction) reconfig(op wire.Request) Answer {
 	case r.Config != -1 && r.Config != t.ensemble.version:
 		return refuse(wire.BadVersion)
 	}
-	next, code := t.ensemble.changed(r, t.cfg.Version.Behaviors().SecureMembers)
+	next, code := t.ensemble.changed(r, behaviors.Of(t.cfg.Version).SecureMembers)
 	switch {
 	case code != wire.OK:
 		return refuse(code)

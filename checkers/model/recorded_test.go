@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers/model"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -248,7 +249,7 @@ func (l *link) handshake(frame []byte) {
 func (l *link) request(frame []byte) {
 	w := l.world
 	req, err := wire.DecodeRequest(frame)
-	forbidden := req.Op == wire.OpDeleteContainer && w.version.Behaviors().ClosesOnDeleteContainer
+	forbidden := req.Op == wire.OpDeleteContainer && behaviors.Of(w.version).ClosesOnDeleteContainer
 	if forbidden || errors.Is(err, wire.ErrNoHeader) || err != nil && (req.Op == wire.OpAuth || req.Op == wire.OpSASL) {
 		l.hangUp()
 		return

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unicode/utf16"
 
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -39,7 +40,7 @@ func NewServer(s *State) *Server { return &Server{State: s, conns: map[int]*Conn
 
 // Connect adds a connection of a session, from an address.
 func (v *Server) Connect(id int, session wire.SessionID, address string) *Conn {
-	c := &Conn{ID: id, Session: session, who: []Identity{{"ip", address}}, watches: watches{set: map[watch]bool{}, coexist: v.cfg.Version.Behaviors().WatchesByKind}}
+	c := &Conn{ID: id, Session: session, who: []Identity{{"ip", address}}, watches: watches{set: map[watch]bool{}, coexist: behaviors.Of(v.cfg.Version).WatchesByKind}}
 	if v.cfg.Certificate != nil && v.cfg.Certificate(address) != "" {
 		c.who = append(c.who, Identity{"x509", v.cfg.Certificate(address)})
 	}
@@ -145,7 +146,7 @@ func (v *Server) exists(c *Conn, op wire.Request) Answer {
 	if strings.ContainsRune(path, 0) {
 		return refuse(wire.BadArguments)
 	}
-	if _, code := v.readable(c, path); code == wire.NoAuth && v.cfg.Version.Behaviors().ExistsNeedsRead {
+	if _, code := v.readable(c, path); code == wire.NoAuth && behaviors.Of(v.cfg.Version).ExistsNeedsRead {
 		return refuse(code)
 	}
 	if op.Watch {
@@ -232,7 +233,7 @@ func withPrefix(paths []string, prefix string) []string {
 
 // multiRead answers each of its reads by itself. None leaves a watch.
 func (v *Server) multiRead(c *Conn, op wire.Request) Answer {
-	limits := v.cfg.Version.Behaviors()
+	limits := behaviors.Of(v.cfg.Version)
 	if limits.MultiReadOps > 0 && len(op.Ops) > limits.MultiReadOps {
 		return refuse(wire.BadArguments)
 	}
@@ -287,7 +288,7 @@ func (v *Server) auth(c *Conn, op wire.Request) Answer {
 // nothing of it and behind it is armed.
 func (v *Server) setWatches(c *Conn, op wire.Request) (a Answer, events []Event) {
 	tell := func(t wire.EventType, path string) {
-		if _, code := v.readable(c, path); code != wire.NoAuth || !v.cfg.Version.Behaviors().CatchUpNeedsRead {
+		if _, code := v.readable(c, path); code != wire.NoAuth || !behaviors.Of(v.cfg.Version).CatchUpNeedsRead {
 			events = append(events, Event{c.ID, t, path})
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -37,7 +38,7 @@ type Config struct {
 }
 
 func (c *Config) neverUsed() time.Duration {
-	return cmp.Or(c.NeverUsed, c.Version.Behaviors().NeverUsed)
+	return cmp.Or(c.NeverUsed, behaviors.Of(c.Version).NeverUsed)
 }
 
 // State is what all servers agree on, after some transaction.

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -100,7 +101,7 @@ func (v *View) exceeds(p wire.Path, nodes, bytes int) bool {
 
 // malformedQuota reports whether a write to a node of limits or usage is refused for its place or its data.
 func (v *View) malformedQuota(p wire.Path, data []byte) bool {
-	if !strings.HasPrefix(string(p), string(tree.QuotaRoot)+"/") || !v.cfg.Version.Behaviors().ChecksQuotaNodes {
+	if !strings.HasPrefix(string(p), string(tree.QuotaRoot)+"/") || !behaviors.Of(v.cfg.Version).ChecksQuotaNodes {
 		return false
 	}
 	above, _ := split(p)

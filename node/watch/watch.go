@@ -3,6 +3,7 @@ package watch
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
@@ -65,13 +66,13 @@ func (t *Table) Child(p wire.Path, watcher uint64) { t.add(&t.child, p, watcher,
 // Add registers a persistent or recursive watch. From 3.9 on, a recursive one is only in the data table.
 func (t *Table) Add(p wire.Path, watcher uint64, m Mode) {
 	t.add(&t.data, p, watcher, m)
-	if m != Recursive || !t.Version.Behaviors().WatchesByKind {
+	if m != Recursive || !behaviors.Of(t.Version).WatchesByKind {
 		t.add(&t.child, p, watcher, m)
 	}
 }
 
 func (t *Table) add(to *watches, p wire.Path, watcher uint64, m Mode) {
-	if t.Version.Behaviors().WatchesByKind {
+	if behaviors.Of(t.Version).WatchesByKind {
 		to.set(p, watcher, to.get(p, watcher)|m.set())
 	} else {
 		to.set(p, watcher, m.set())
@@ -81,7 +82,7 @@ func (t *Table) add(to *watches, p wire.Path, watcher uint64, m Mode) {
 // selected returns the modes that a watcher type means in each table. 3.8 selects whole tables.
 func (t *Table) selected(typ wire.WatcherType) (data, child modes) {
 	standard := anyMode
-	if t.Version.Behaviors().WatchesByKind {
+	if behaviors.Of(t.Version).WatchesByKind {
 		standard = Once.set()
 	}
 	switch typ {

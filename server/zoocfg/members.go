@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -23,7 +24,7 @@ func (b *builder) ensemble() error {
 			if err != nil {
 				return fmt.Errorf("%s: %w", s.Where, err)
 			}
-			if m.Secure != "" && !b.cfg.Version.Behaviors().SecureMembers {
+			if m.Secure != "" && !behaviors.Of(b.cfg.Version).SecureMembers {
 				return s.wrong("a second client address needs zookeeperVersion=%s", wire.Version310)
 			}
 		}

@@ -3,6 +3,7 @@ package zoocfg
 import (
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -14,7 +15,7 @@ func (b *builder) containers() error {
 		return nil
 	}
 	err := millis(func(b *builder) *time.Duration { return &b.cfg.NeverUsed }, 0)(b, b.neverUsed)
-	if b.cfg.NeverUsed == 0 && b.cfg.Version.Behaviors().NeverUsed != 0 {
+	if b.cfg.NeverUsed == 0 && behaviors.Of(b.cfg.Version).NeverUsed != 0 {
 		b.cfg.NeverUsed = -1
 	}
 	return err
@@ -35,7 +36,7 @@ func (b *builder) multiReadLimit(s Setting) (int64, error) {
 	switch n, ok := s.integer(); {
 	case s.Key == "":
 		return 0, nil
-	case b.cfg.Version.Behaviors().MultiReadOps == 0:
+	case behaviors.Of(b.cfg.Version).MultiReadOps == 0:
 		b.warn(s, "ignored, because it needs zookeeperVersion="+string(wire.Version310))
 		return 0, nil
 	case !ok:

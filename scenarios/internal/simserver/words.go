@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/disk"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/node/host"
@@ -77,7 +78,7 @@ func (s *WithWords) answer(word string, _ net.Conn) (answer string, ok bool) {
 }
 
 func (s *WithWords) report() *status.Report {
-	n, version := s.Node(), s.cfg.Version.Behaviors().Release+"-zoobreak"
+	n, version := s.Node(), behaviors.Of(s.cfg.Version).Release+"-zoobreak"
 	return &status.Report{
 		Version: status.Version{Name: version, Built: time.Unix(0, 0)}, Now: s.now, Started: s.started,
 		Node: n.Status(), Tree: n.Tree(), Watches: n.Watches(), Digests: n.Digests(), Members: n.Members(), Local: n.LocalSessions(),
