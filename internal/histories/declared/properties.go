@@ -3,6 +3,7 @@ package declared
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -42,21 +43,36 @@ func SumProperties(lists ...[]recorded.Property) (sum []recorded.Property) {
 // maxPaths bounds the shapes of paths that are kept for a property, and shownPaths the missing ones in its warning.
 const maxPaths, shownPaths = 100, 5
 
+var number = regexp.MustCompile(`[0-9a-f]*[0-9][0-9a-f-]*`)
+
+// WithoutNumbers returns a path or a name with * for its numbers and ids.
+func WithoutNumbers(path string) string { return number.ReplaceAllLiteralString(path, "*") }
+
 // SumPaths returns one entry for each shape, sorted. A shape is missing only if it is in every list that has it.
-func SumPaths(lists ...[]recorded.NamedPath) []recorded.NamedPath {
+func SumPaths(lists ...[]recorded.NamedPath) (sum []recorded.NamedPath) {
 	all := slices.Concat(lists...)
 	slices.SortFunc(all, func(a, b recorded.NamedPath) int {
 		return cmp.Or(cmp.Compare(a.Shape, b.Shape), cmp.Compare(a.Missing, b.Missing))
 	})
-	all = slices.CompactFunc(all, func(a, b recorded.NamedPath) bool { return a.Shape == b.Shape })
-	return all[:min(len(all), maxPaths)]
+	for _, named := range all {
+		if len(sum) == 0 || sum[len(sum)-1].Shape != named.Shape {
+			sum = append(sum, recorded.NamedPath{Shape: named.Shape, Missing: named.Missing})
+		}
+		last := &sum[len(sum)-1]
+		existed := slices.Compact(slices.Sorted(slices.Values(slices.Concat(last.Existed, named.Existed))))
+		last.Existed = existed[:min(len(existed), maxPaths)]
+	}
+	return sum[:min(len(sum), maxPaths)]
 }
 
 // missingPaths returns those that a property names and that never existed, without the ones below another.
 func missingPaths(p recorded.Property) (all []string) {
 	for _, named := range recorded.Items(p.Paths) {
 		covers := func(other string) bool { return strings.HasPrefix(named.Missing+"/", other+"/") }
-		if named.Missing != "" && !slices.ContainsFunc(all, covers) {
+		hadIt := func(other recorded.NamedPath) bool {
+			return slices.Contains(other.Existed, WithoutNumbers(named.Missing))
+		}
+		if named.Missing != "" && !slices.ContainsFunc(all, covers) && !slices.ContainsFunc(recorded.Items(p.Paths), hadIt) {
 			all = append(all, named.Missing)
 		}
 	}

@@ -2,7 +2,6 @@ package properties
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -15,8 +14,6 @@ import (
 // A misspelled path makes a property pass in silence. But functions also build paths from numbers and from what they have read,
 // and some of those are rightly missing. So paths are grouped by their shape, and one that has existed speaks for its group.
 
-var number = regexp.MustCompile(`[0-9a-f]*[0-9][0-9a-f-]*`)
-
 // pathSurvey looks at all that one function has asked for in a run.
 type pathSurvey struct {
 	tree   *Tree
@@ -24,12 +21,14 @@ type pathSurvey struct {
 	listed map[string]bool // the names that it can have got from the tree
 	words  map[string]bool // those in the data that it can have read; nil until they are needed
 	shapes map[string]string
+	// existed has, for each shape with a listed name, the paths that have existed.
+	existed map[string][]string
 }
 
 // namedPaths returns the value of recorded.Property.Paths.
 func (e *evaluation) namedPaths(log *history.Log) *[]recorded.NamedPath {
 	t := &e.tree
-	s := &pathSurvey{tree: t, log: log, listed: map[string]bool{}, shapes: map[string]string{}}
+	s := &pathSurvey{tree: t, log: log, listed: map[string]bool{}, shapes: map[string]string{}, existed: map[string][]string{}}
 	patterns := slices.Sorted(maps.Keys(e.patterns))
 	var asked, existing []*entry
 	for _, n := range t.state.entries { //tidy:order-free fills sets, and lists whose order add ignores
@@ -51,7 +50,7 @@ func (e *evaluation) namedPaths(log *history.Log) *[]recorded.NamedPath {
 	}
 	var all []recorded.NamedPath
 	for _, shape := range slices.Sorted(maps.Keys(s.shapes)) {
-		all = append(all, recorded.NamedPath{Shape: shape, Missing: s.shapes[shape]})
+		all = append(all, recorded.NamedPath{Shape: shape, Missing: s.shapes[shape], Existed: s.existed[shape]})
 	}
 	return recorded.ListOf(declared.SumPaths(all))
 }
@@ -89,9 +88,11 @@ func (s *pathSurvey) noteName(n *entry, watched map[string]bool) {
 func (s *pathSurvey) add(path string, existed func() bool) {
 	shape := s.shapeOf(path)
 	missing, known := s.shapes[shape]
-	switch {
+	switch literal := declared.WithoutNumbers(path); {
+	case literal != shape && existed():
+		s.shapes[shape], s.existed[shape] = "", append(s.existed[shape], literal)
 	case known && missing == "":
-	case existed():
+	case literal == shape && existed():
 		s.shapes[shape] = ""
 	case (!known || path < missing) && !s.fromData(path):
 		s.shapes[shape] = path
@@ -104,7 +105,7 @@ func (s *pathSurvey) shapeOf(path string) string {
 		if s.listed[name] {
 			elements[i] = "*"
 		} else {
-			elements[i] = number.ReplaceAllLiteralString(name, "*")
+			elements[i] = declared.WithoutNumbers(name)
 		}
 	}
 	return strings.Join(elements, "/")

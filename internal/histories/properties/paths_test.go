@@ -76,6 +76,31 @@ func TestAPropertyIsToldExactlyIfItNamesAPathThatNeverExists(t *testing.T) {
 	}
 }
 
+func TestANodeThatExistsInSomeRunsIsNotMissing(t *testing.T) {
+	for name, read := range map[string]func(*Tree){
+		"by its changes": func(t *Tree) {
+			for range t.Changes("/flag") {
+			}
+		},
+		"beside a listing": func(t *Tree) { t.Children("/"); t.Get("/flag") },
+	} {
+		told := func(nodes ...string) string {
+			var sum []recorded.Property
+			for _, node := range nodes {
+				c := newRun().commit(1, "/app=").commit(2, node+"=").always(func(t *Tree) error {
+					t.Get("/app")
+					read(t)
+					return nil
+				})
+				sum = declared.SumProperties(sum, c.Properties)
+			}
+			return fmt.Sprint(declared.Untested(&recorded.Recipes{Properties: &sum}))
+		}
+		require.Equal(t, "[]", told("/other", "/flag", "/other"), name)
+		require.Contains(t, told("/other", "/flags"), "it names /flag,", name)
+	}
+}
+
 func TestALongMessageIsCut(t *testing.T) {
 	c := newRun().commit(1, "/a=").always(func(*Tree) error { return errors.New(strings.Repeat("é", 1<<20)) })
 	require.Less(t, len(c.Findings[0].Message), 2200)

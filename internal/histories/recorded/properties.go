@@ -82,6 +82,8 @@ type NamedPath struct {
 	Shape string `json:"shape"` // has * for numbers, and for the names that the function got from the tree
 	// Missing is one of them if none has ever existed, and is otherwise empty.
 	Missing string `json:"missing,omitempty"`
+	// Existed has some that have existed, with * only for numbers. A name that is missing in another run has no * there.
+	Existed []string `json:"existed,omitempty"`
 }
 
 // Violation is an error that a property of the tree has returned.
