@@ -38,6 +38,10 @@ type End struct {
 	BackgroundCrashes []recorded.BackgroundCrash `json:"background_crashes,omitempty"`
 	// ProvokedCrashes are those after a disk error, a request to stop or the like. Neither facts nor BackgroundCrashes have them.
 	ProvokedCrashes []recorded.ProvokedCrash `json:"provoked_crashes,omitempty"`
+	// EarlyStops are the clients that the simulator told to stop after the faults, while other processes ran on.
+	EarlyStops []recorded.EarlyStop `json:"early_stops,omitempty"`
+	// RepeatedErrors are those that a process logged many times a second. The history keeps too few lines to show them.
+	RepeatedErrors []recorded.RepeatedError `json:"repeated_errors,omitempty"`
 	// Uses has, by the number in Op.Client, the servers that a process depends on or has dialed. It is nil unless servers are real processes.
 	Uses map[int][]int `json:"uses,omitempty"`
 	// Warnings are what the simulator saw go wrong in the test itself.

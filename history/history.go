@@ -249,8 +249,10 @@ type logPrivate = private.Field[struct {
 	// BroadWaits lets unrelated locks, nodes and kills end the wait for a stall, and awaits no leaked permit. It changes how long
 	// the runs of older plans last, and not how any history is checked.
 	BroadWaits bool
-	// Warnings are those that the recorders of processes have noticed. The run adds them to End.Warnings.
+	// Warnings are those that are known before the run. It adds them to End.Warnings.
 	Warnings []Warning
+	// RepeatedErrors are those that the recorders of processes have noticed. The run adds them to its End.
+	RepeatedErrors []*recorded.RepeatedError
 	// WholeData keeps Guest.Whole, which only properties of the tree read.
 	WholeData bool
 	// LookedAt has the real paths of the files whose times real processes saw. Make opens no source that is up to date.

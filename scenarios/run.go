@@ -91,6 +91,7 @@ func run(s *Scenario, p *Plan, o Options, archives deployment.Archives, v *view.
 		Guest: o.Guest, KnownLoops: o.KnownLoops, Debugging: o.Debugging, Snapshots: o.Snapshots, Shared: o.Shared, Archives: archives,
 		Observing: s.observing(p, *private.Of(&o)), EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return s.newService(p, o, a) },
 	}
+	options.KeepRunning = private.Of(&o).KeepRunning
 	options.Judged = func(out *outcome.Outcome) {
 		s.closeLedger(out) // the runner adds the warnings that depend on the verdict
 		o.judged(out)

@@ -28,6 +28,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.
 			out.Warn(runchecks.EnsembleUnused(log.Facts)...)
 		}
 	}
+	out.Warn(runchecks.BrokenAssumptions(log)...)
 	if set.plan.Knobs.StockWarnings {
 		out.Warn(runchecks.ClientCosts(log)...)
 	}

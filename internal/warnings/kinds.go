@@ -7,6 +7,7 @@ const (
 	AbortAccepted         history.WarningKind = "abort-accepted"
 	AcceptanceExpired     history.WarningKind = "acceptance-expired"
 	AcceptanceUnused      history.WarningKind = "acceptance-unused"
+	AssumptionBroken      history.WarningKind = "assumption-broken"
 	BugAccepted           history.WarningKind = "bug-accepted"
 	BuildInRun            history.WarningKind = "build-in-run"
 	CallsMisfit           history.WarningKind = "calls-misfit"

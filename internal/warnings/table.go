@@ -6,6 +6,11 @@ import "github.com/zoobreak/zoobreak/history"
 
 var possibleBugs = []Row{
 	{
+		AssumptionBroken, MayBeBug, Level2, "Declarations turn off a check",
+		"The declarations break an assumption of a rule, as when two puts have one item's name, so that rule cannot see a bug.",
+		"Correct the declarations that the warning quotes, and run the test again.",
+	},
+	{
 		history.DriverDied, MayBeBug, Level1, "Driver died",
 		"The driver of a ready workload ended by itself, so its client library may not survive a fault.",
 		`Catch the error and answer "unknown", or set fail_on_crash in the workload to get a finding.`,
@@ -72,7 +77,7 @@ var possibleBugs = []Row{
 	},
 	{
 		RetryStorm, MayBeBug, Level1, "Retries without a pause",
-		"A process logged one error many times a second.",
+		"A process logged one error many times a second, and its calls or its words show that it was retrying.",
 		"Wait longer after each failure.",
 	},
 	{

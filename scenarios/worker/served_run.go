@@ -79,6 +79,7 @@ func (r *servedRun) options() scenarios.Options {
 	}
 	private.Of(&o.Guest).CallSites = q.CallSites
 	private.Of(&o).Monitor = r.monitor.judge
+	private.Of(&o).KeepRunning = q.Control == trial.KeepRunning
 	o.Debugging.Sites = q.ProcessSites
 	if r.scenario.HasGuests() {
 		private.Of(&o).Report = func(seen patterns.Observation) { r.observed = seen }

@@ -37,6 +37,8 @@ type Entry struct {
 	Ruling  Ruling  `json:"ruling"`
 	Excuse  Excused `json:"excuse,omitzero"`   // the row that has covered it
 	Warning string  `json:"warning,omitempty"` // the kind of the warning that quotes it
+	// AfterStop says that it may follow from the early stop of another client, which only a control run can show.
+	AfterStop bool `json:"after_stop,omitempty"`
 }
 
 // Balance sums up the ledgers of a hunt. Entries = Reported + Accepted + Excused, unless zoobreak has lost one.

@@ -24,10 +24,11 @@ type entry struct {
 	failure   *failure      // nil unless it is a crash, a panic or a failed assertion
 	attempt   *history.Fact // the end of a call that may fail only because of a fault, if it is that
 
-	check    int            // the index of its check in the outcome, or noCheck
-	previous *entry         // the occurrence before it with the same signature
-	optional bool           // the test has not asked for its rule
-	level    warnings.Level // of its warning, as in history.Warning
+	check     int            // the index of its check in the outcome, or noCheck
+	previous  *entry         // the occurrence before it with the same signature
+	optional  bool           // the test has not asked for its rule
+	level     warnings.Level // of its warning, as in history.Warning
+	afterStop bool           // see recorded.Entry
 
 	decision
 	excuse recorded.Excused
@@ -47,7 +48,7 @@ func (j *judge) collect(log *history.Log, out *outcome.Outcome) {
 	hasEntries := func(c outcome.Check) bool { return len(c.Findings)+len(c.Excused) > 0 }
 	view := *log
 	view.End = cmp.Or(log.End, &history.End{}) // the histories of early releases have none
-	if len(j.run.Faults)+len(view.End.ProvokedCrashes) == 0 && !slices.ContainsFunc(slices.Concat(out.Checks, j.run.Optional), hasEntries) {
+	if len(j.run.Faults)+len(view.End.ProvokedCrashes)+len(view.End.RepeatedErrors) == 0 && !slices.ContainsFunc(slices.Concat(out.Checks, j.run.Optional), hasEntries) {
 		return
 	}
 	j.Index = held.Of(&view)

@@ -67,6 +67,7 @@ func Decide(log *history.Log, out *outcome.Outcome, run Run) {
 	j.findQuitters()
 	for _, e := range j.entries {
 		j.rule(e)
+		e.afterStop = j.mayLackStopped(e)
 	}
 	for i := range out.Checks {
 		j.keepStanding(&out.Checks[i], i)
@@ -75,6 +76,7 @@ func Decide(log *history.Log, out *outcome.Outcome, run Run) {
 	for _, e := range j.entries {
 		book.enter(e, run.Seed)
 	}
+	j.decideStorms(book)
 	j.warnOfExit(out)
 	j.noteLongOutage(out)
 	setAsideUnsimulated(log, out, run.Checkers, run.Rules)

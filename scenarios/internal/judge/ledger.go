@@ -26,7 +26,7 @@ func (l ledger) fails(w history.Warning) bool { return warnings.Fails(w, l.stric
 func (l ledger) enter(e *entry, seed string) {
 	line := recorded.Entry{
 		Rule: e.Rule, Kind: e.kind, Checker: e.Checker, Signature: e.Signature, Process: e.process, At: e.at,
-		Count: max(e.excuse.Count, 1), Ruling: e.ruling, Excuse: e.excuse,
+		Count: max(e.excuse.Count, 1), Ruling: e.ruling, Excuse: e.excuse, AfterStop: e.afterStop,
 	}
 	if line.Excuse.Name != "" {
 		line.Excuse.Seed = seed
@@ -41,7 +41,8 @@ func (l ledger) enter(e *entry, seed string) {
 	}
 	i := slices.IndexFunc(l.out.Ledger, func(old recorded.Entry) bool {
 		return old.Rule == line.Rule && old.Signature == line.Signature && old.Process == line.Process && old.Kind == line.Kind &&
-			old.Ruling == line.Ruling && old.Excuse.One == line.Excuse.One && old.Excuse.When == line.Excuse.When && old.Warning == line.Warning
+			old.Ruling == line.Ruling && old.Excuse.One == line.Excuse.One && old.Excuse.When == line.Excuse.When && old.Warning == line.Warning &&
+			old.AfterStop == line.AfterStop
 	})
 	if i < 0 {
 		l.out.Ledger = append(l.out.Ledger, line)

@@ -17,6 +17,8 @@ type Controls struct {
 	WithoutFaults *outcome.Outcome
 	// Revived is one of the same plan in which the killed incarnations may finish what they were doing.
 	Revived *outcome.Outcome
+	// AllRunning is one of the same plan in which no client is stopped before the others.
+	AllRunning *outcome.Outcome
 	// SecondStart are the panics that the program has whenever it starts again in one process.
 	SecondStart []outcome.Finding
 	// Original is the saved run of which this is a new judgment. Its history does not show its control runs.
@@ -39,6 +41,7 @@ var reviews = []review{
 
 // Review rules again on the findings and the doubts of a run, with the evidence of its control runs.
 func Review(out *outcome.Outcome, c Controls) {
+	c.excuseEarlyStops(out)
 	for _, row := range reviews {
 		if row.clears != nil {
 			out.Reinstate(func(d outcome.Doubt) bool { return row.clears(c, d) })

@@ -26,6 +26,7 @@ func init() { // they call Run, which reads the list
 		{trial.Nothing, probeWorkers},
 		{trial.Controls, controlLimits},
 		{trial.Controls, controlPanics},
+		{trial.Controls, controlStops},
 		{trial.Controls, controlStalls},
 		{trial.Audits, auditReuse},
 		{trial.Audits, auditSaved},

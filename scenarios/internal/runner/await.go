@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
@@ -34,6 +35,9 @@ func (w *world) stopUnneeded(needed func(*history.Log, clock.Instant) []int) {
 	if w.deployment.HasUnfinished() || declared.OpenFlows(w.log) || w.awaitsProperties() { // those waits may need any program
 		return
 	}
+	if w.options.KeepRunning {
+		return
+	}
 	var spared []int
 	if w.awaitsProgress() {
 		spared = needed(w.look().sorted, w.now())
@@ -41,10 +45,24 @@ func (w *world) stopUnneeded(needed func(*history.Log, clock.Instant) []int) {
 	for _, f := range w.deployment.LeakedConnections(w.now()) {
 		spared = append(spared, f.Client)
 	}
+	w.stopEarly(func(g *guestClient) bool {
+		return !g.Declares() && !slices.Contains(spared, g.client) && !w.scenario.IsWorker(g.client)
+	})
+}
+
+// stopEarly tells some clients to stop. If another process runs on, it notes them for the judge, since that one may need them.
+func (w *world) stopEarly(isUnneeded func(*guestClient) bool) {
+	runsOn := func(g *guestClient) bool { return g.Alive() && !g.stoppedEarly && !isUnneeded(g) }
+	isEarly := slices.ContainsFunc(w.guests, runsOn) || w.serverDeclares()
 	for _, g := range w.guests {
-		if !g.Declares() && !slices.Contains(spared, g.client) && !w.scenario.IsWorker(g.client) {
-			g.Stop()
+		if !isUnneeded(g) {
+			continue
 		}
+		if isEarly && g.Alive() && !g.stoppedEarly {
+			w.earlyStops = append(w.earlyStops, recorded.EarlyStop{Client: g.client, At: w.now()})
+		}
+		g.stoppedEarly = true
+		g.Stop()
 	}
 }
 

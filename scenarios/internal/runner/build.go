@@ -54,15 +54,16 @@ type world struct {
 	finished    bool             // it has been judged
 	lastLook    looks
 
-	accesses  accesses // of programs to the resource outside the service
-	trace     []outcome.TraceEvent
-	warnings  []history.Warning
-	secrets   *secret.Mask
-	exchanges exchanges           // of the clients of a cluster, if the history is kept
-	requests  *caveats.Observer   // nil unless guests use ZooKeeper
-	unaimed   *caveats.Observer   // of the user's servers, if faults do not take them for its clients
-	gate      *races.Gate         // nil unless faults reorder requests
-	sampler   *divergence.Sampler // nil: nobody looks
+	accesses   accesses // of programs to the resource outside the service
+	trace      []outcome.TraceEvent
+	warnings   []history.Warning
+	earlyStops []recorded.EarlyStop
+	secrets    *secret.Mask
+	exchanges  exchanges           // of the clients of a cluster, if the history is kept
+	requests   *caveats.Observer   // nil unless guests use ZooKeeper
+	unaimed    *caveats.Observer   // of the user's servers, if faults do not take them for its clients
+	gate       *races.Gate         // nil unless faults reorder requests
+	sampler    *divergence.Sampler // nil: nobody looks
 }
 
 // builtInClient is a client that is a state machine.

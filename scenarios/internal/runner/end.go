@@ -15,7 +15,10 @@ func (w *world) end(err error) *history.End {
 	for _, noted := range private.Of(w.log).Warnings {
 		w.warn(noted)
 	}
-	end := &history.End{At: w.now(), Stopped: err == nil && w.sim.Kernel.Stopped(), Warnings: w.warnings}
+	end := &history.End{At: w.now(), Stopped: err == nil && w.sim.Kernel.Stopped(), Warnings: w.warnings, EarlyStops: w.earlyStops}
+	for _, x := range private.Of(w.log).RepeatedErrors {
+		end.RepeatedErrors = append(end.RepeatedErrors, *x)
+	}
 	if err != nil {
 		end.Abort = abortOf(err)
 		end.Abort.Client = w.panicked(err)

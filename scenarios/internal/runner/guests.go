@@ -109,6 +109,8 @@ type guestClient struct {
 	client  int
 	started bool
 	core    *cpu.Core
+
+	stoppedEarly bool // by stopUnneeded
 }
 
 // CPU implements cpu.User.

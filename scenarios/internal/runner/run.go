@@ -22,7 +22,7 @@ import (
 // Options are those of scenarios.Options that are about running, and not about checking.
 type Options struct {
 	History, Trace, CrashPoints, ReviveKilled bool
-	EraseData                                 bool
+	EraseData, KeepRunning                    bool
 	Until                                     uint64
 	Look                                      *divergence.Window
 	Guest                                     guest.Options

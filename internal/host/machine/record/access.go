@@ -72,6 +72,7 @@ func (c *client) abandon() {
 // The owner of the host must offer it every event first.
 func (r *Recorder) NetEvent(ev net.Event) bool {
 	c, k := &r.client, r.cfg.Kernel
+	r.storms.countRequest(ev)
 	if r.closed || !c.caller.Owns(ev) {
 		return false
 	}

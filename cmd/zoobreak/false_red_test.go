@@ -1,0 +1,83 @@
+//go:build linux
+
+package main_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+const onKazoo = `
+import os, sys, time
+from kazoo.client import KazooClient
+from kazoo.exceptions import NoNodeError
+index, mode = int(os.environ["ZOOBREAK_INSTANCE"]), sys.argv[1]
+zk = KazooClient(os.environ["ZOOKEEPER"], timeout=4)
+zk.start()
+`
+
+// coordinated has a worker that leads again once the coordinator admits it, which is after the run's usual duration.
+const coordinated = onKazoo + `
+if index == 1:
+    time.sleep(12)
+    if mode == "correct":
+        zk.create("/admitted")
+    time.sleep(1000)
+zk.create("/shard/candidate", ephemeral=True, makepath=True)
+print("zoobreak: leading /shard")
+print("zoobreak: not-leading /shard")
+while not zk.exists("/admitted"):
+    time.sleep(2)
+print("zoobreak: leading /shard")
+time.sleep(1000)
+`
+
+// refusing reads a node that is missing for 4 s. It does so 20 times a second, either always or only while that fails.
+const refusing = onKazoo + `
+for request in range(120):
+    if request == 80:
+        zk.create("/stock")
+    try:
+        zk.get("/stock")
+        time.sleep(0.05 if mode == "correct" else 1)
+    except NoNodeError:
+        print(f"ERROR request {request} failed: nothing in stock")
+        time.sleep(0.05)
+`
+
+const scheduling = onKazoo + `
+item = f"noon-{index}" if mode == "correct" else "noon"
+print(f"zoobreak: at-most-once jobs\nzoobreak: enqueuing jobs {item}\nzoobreak: processed jobs {item}")
+`
+
+func TestPythonServicesAndTheirFaultyTwinsAtLevel2(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name, program, excuse, rule string
+		flags                       []string
+	}{
+		{"a stopped coordinator", coordinated, "stopped-early", "leader-elected", []string{"--clients=2"}},
+		{"paced errors", refusing, "no-retry", "retry-storm", []string{"--clients=1", "--finish"}},
+		{"two producers", scheduling, "", "assumption-broken", []string{"--clients=2", "--finish"}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			l := enterLibrary(t, []string{"/usr/lib/python3/dist-packages/kazoo"})
+			if l == nil {
+				return
+			}
+			hunt := func(mode string) result {
+				l.program = []string{"python3", "-c", c.program, mode}
+				flags := []string{"hunt", "--seeds=1..1", "--workers=1", "--shrink=0", "--no-faults", "--duration=10s", "--strict=2", "--plans=" + mode}
+				return l.zoobreak(append(flags, c.flags...)...)
+			}
+			r := hunt("correct")
+			assert.Zero(t, r.code, r.out+r.err)
+			assert.Contains(t, r.out, c.excuse)
+			r = hunt("faulty")
+			assert.Equal(t, 1, r.code, r.out+r.err)
+			assert.Contains(t, r.out, "rule "+c.rule)
+		})
+	}
+}

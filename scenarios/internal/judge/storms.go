@@ -1,0 +1,166 @@
+package judge
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+)
+
+// A service that logs one error for each refused request works at the pace of its load. One that retries without a pause
+// speeds up because it fails. Both repeat an error, so only the second is a storm, and it takes evidence.
+
+const (
+	// spinRate is the lines a second from which a loop has no pause worth the name.
+	spinRate = 400
+	// A process is steadily busy if it has a success in half of the slots of one second. A burst at its start is not.
+	paceSlots = 15
+	paceSlot  = time.Second / paceSlots
+)
+
+var (
+	saysRetry = regexp.MustCompile(`(?i)\bretrying|\bwill retry|\bretry(ing)? (in |#?\d)|\btrying again|\bwill try again|\breconnecting|\b(attempt|try|retries)[ =:#]+\d`)
+	// saysUnreachable matches what the system reports if a call finds no server.
+	saysUnreachable = regexp.MustCompile(`(?i)connection (refused|reset)|no such host|no route to host|is unreachable|broken pipe|not known|name resolution`)
+)
+
+// decideStorms warns of each repeated error that shows a retry, and excuses the others.
+func (j *judge) decideStorms(book ledger) {
+	if j.Index == nil {
+		return
+	}
+	for _, x := range j.End.RepeatedErrors {
+		s := j.stormOf(x)
+		if s.isRetry() {
+			book.out.Warn(s.warning())
+			continue
+		}
+		e := &entry{kind: recorded.OwnCheck, process: x.Process, at: x.Noticed, decision: harmless}
+		e.Finding = outcome.Finding{Checker: strictChecker, Rule: string(warnings.RetryStorm), Signature: warnings.Signature(s.warning())}
+		e.excuse = recorded.Excused{
+			Name: "no-retry", Count: 1, One: "error that was logged many times a second", Many: "errors that were logged many times a second",
+			When: "with no sign of a retry",
+		}
+		book.enter(e, j.run.Seed)
+	}
+}
+
+// storm is a repeated error, with what the history shows of its process.
+type storm struct {
+	recorded.RepeatedError
+	repeatsCall bool            // one call has failed in most rounds
+	successes   []clock.Instant // that show its usual pace, in order
+	faults      []held.Fault
+	end         clock.Instant // until when it is known to have run
+}
+
+// call is a request to ZooKeeper, a dial or a declared attempt.
+type call struct {
+	target string // equal for the repetitions of a call
+	at     clock.Instant
+	failed bool
+}
+
+func (j *judge) stormOf(x recorded.RepeatedError) storm {
+	s := storm{RepeatedError: x, faults: j.Faults(), end: j.toldToStopAt(x.Process)}
+	calls, failures := j.callsOf(x.Process), map[string]int{}
+	for _, c := range calls {
+		if c.failed && x.Since <= c.at && c.at <= x.Noticed {
+			failures[c.target]++
+		}
+	}
+	isRepeated := func(c call) bool { return 2*failures[c.target] >= x.Rounds }
+	s.repeatsCall = slices.ContainsFunc(calls, isRepeated)
+	for _, c := range calls {
+		// A loop that retries may have successes too, such as the read before each refused write.
+		if !c.failed && (isRepeated(c) || !j.repeatsErrorAt(x.Process, c.at)) {
+			s.successes = append(s.successes, c.at)
+		}
+	}
+	slices.Sort(s.successes)
+	return s
+}
+
+func (j *judge) repeatsErrorAt(process int, at clock.Instant) bool {
+	return slices.ContainsFunc(j.End.RepeatedErrors, func(x recorded.RepeatedError) bool {
+		return x.Process == process && x.Since <= at && at <= x.Until
+	})
+}
+
+func (j *judge) callsOf(process int) (all []call) {
+	for _, op := range j.Requests(process, 0, held.Endless) {
+		if op.Path != "" || op.Status != history.OK { // a ping or a handshake is no work
+			all = append(all, call{op.Name + " " + string(op.Path), op.CallAt, op.Status != history.OK})
+		}
+	}
+	for i := range j.Facts {
+		switch f := &j.Facts[i]; {
+		case f.Client != process || f.Guest == nil:
+		case f.Kind == history.Dialed && f.Guest.ZooKeeper && f.Guest.Error != "": // a library tries its servers in turn
+			all = append(all, call{"dial ZooKeeper", f.At, true})
+		case f.Kind == history.Dialed && !f.Guest.ZooKeeper:
+			all = append(all, call{"dial " + f.Guest.Address, f.At, f.Guest.Error != ""})
+		case (f.Kind == factkind.AttemptSucceeded || f.Kind == factkind.AttemptFailed) && f.Guest.Statement != nil:
+			all = append(all, call{"attempt " + f.Guest.Statement.Name, f.At, f.Kind == factkind.AttemptFailed})
+		}
+	}
+	return all
+}
+
+func (s storm) isRetry() bool {
+	if 2*s.Prompted >= s.Rounds || s.isAsBusyWhenItWorks() {
+		return false
+	}
+	if saysRetry.MatchString(s.Message) || s.rate() >= spinRate {
+		return true
+	}
+	hasCalled := s.repeatsCall || frames.ParseError(s.Message).QuotesConnectionError() || saysUnreachable.MatchString(s.Message)
+	// If faults have left it no time to work, its usual pace is not known.
+	return hasCalled && (!s.meetsFault(s.Since, s.Noticed) || slices.ContainsFunc(s.successes, s.beginsCalmSecond))
+}
+
+// rate returns the lines a second.
+func (s storm) rate() float64 { return float64(s.Lines-1) / s.Noticed.Sub(s.Since).Seconds() }
+
+// isAsBusyWhenItWorks reports whether some second has steady successes, and at least half as many as it has lines of the error.
+func (s storm) isAsBusyWhenItWorks() bool {
+	slots := map[int64]int{}
+	for _, at := range s.successes {
+		slots[int64(at)/int64(paceSlot)]++
+	}
+	for _, at := range s.successes {
+		first, busy, successes := int64(at)/int64(paceSlot), 0, 0
+		for slot := first; slot < first+paceSlots; slot++ {
+			busy, successes = busy+min(slots[slot], 1), successes+slots[slot]
+		}
+		if 2*busy >= paceSlots && 2*float64(successes) >= s.rate() {
+			return true
+		}
+	}
+	return false
+}
+
+func (s storm) beginsCalmSecond(at clock.Instant) bool {
+	return at.Add(time.Second) <= s.end && !s.meetsFault(at, at.Add(time.Second))
+}
+
+func (s storm) meetsFault(from, to clock.Instant) bool {
+	return slices.ContainsFunc(s.faults, func(f held.Fault) bool { return f.On.At <= to && from <= f.End() })
+}
+
+func (s storm) warning() history.Warning {
+	return history.Warning{
+		Kind: warnings.RetryStorm, Subject: s.Shape,
+		Message: fmt.Sprintf("%s repeated one error %.0f times a second, from %s to at least %s: %q", s.Name, s.rate(), s.Since, s.Noticed, s.Message),
+		Remedy:  "if it is retrying, let it back off: wait longer after each failure",
+	}
+}
