@@ -72,6 +72,12 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Confi
 		}
 	}
 	private.Of(&cfg).AfterSeeds = func(step string) { t.progress.set("%s", step) }
+	private.Of(&cfg).Finished = func(f campaign.Found) {
+		t.progress.follow(status.String)
+		if cfg.KeepGoing && t.fails(f) { // otherwise another finding may be reported in its place
+			t.announce(f)
+		}
+	}
 	var announced *outcome.Outcome // the other findings of a run are mostly symptoms of its first
 	keepPlan := cfg.Listen.Seen
 	cfg.Listen.Seen = func(f campaign.Found) {
@@ -79,8 +85,9 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Confi
 		if ctx.Err() != nil { // the result follows at once
 			return
 		}
-		if f.Outcome != announced && !t.sequence.Expects(f.Finding) && !slices.Contains(t.sequence.Tolerated, f.Finding.Rule) {
+		if f.Outcome != announced && t.fails(f) {
 			announced = f.Outcome
+			f.Notes = []string{"It was saved as it was found, before shrinking."}
 			t.announce(f)
 		}
 	}
@@ -94,10 +101,13 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Confi
 	return t.huntAndCover(ctx, cfg, func(text string) { t.progress.set("%s", text) })
 }
 
-// announce writes the report of a finding before it is shrunk, which can take minutes.
+func (t *frameworkTest) fails(f campaign.Found) bool {
+	return !t.sequence.Expects(f.Finding) && !slices.Contains(t.sequence.Tolerated, f.Finding.Rule)
+}
+
+// announce writes the report of a finding as it is now, because shrinking and the rest of the hunt can take minutes.
 func (t *frameworkTest) announce(f campaign.Found) {
 	t.hasFinding.Store(true)
-	f.Notes = []string{"It was saved as it was found, before shrinking."}
 	dir, err := t.save(f, "", t.out)
 	if err != nil { // saving the shrunk finding reports why
 		dir = ""

@@ -280,7 +280,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	}
 	b := newBoard(p, cfg)
 	cfg.Listen = p.listener(ctx, b, result, tours(c, args))
-	private.Of(&cfg).AfterSeeds = p.step
+	private.Of(&cfg).AfterSeeds, private.Of(&cfg).Finished = p.step, p.saveFinished
 	if f.result != "" { // what nobody will read is not kept: it grows with every run
 		cfg.Listen.Record = result.Add
 	}

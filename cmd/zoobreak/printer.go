@@ -182,6 +182,16 @@ func (p *printer) saveAsSeen(f campaign.Found) {
 	}
 }
 
+// saveFinished replaces what saveAsSeen has written while the hunt goes on. Saving the finding at the end reports any error.
+func (p *printer) saveFinished(f campaign.Found) {
+	if p.test != nil {
+		f.Tags = p.test.Tags
+	}
+	if len(f.Scenario.Commands()) > 0 || p.test != nil { // a built-in scenario needs no more than seconds to get here again
+		_, _ = p.saved.publish(f, p.dir, false)
+	}
+}
+
 // shrinking returns the function that shows the progress of shrinking, which may take so many runs; 0 if that is not known.
 func (p *printer) shrinking(budget int) func(reports.ShrinkStep) {
 	return func(s reports.ShrinkStep) {

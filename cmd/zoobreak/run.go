@@ -175,11 +175,11 @@ func runSeed(c *cobra.Command, pool *worker.Pool, s *scenarios.Scenario, q *work
 		q.Plan = run.Plan.JSON()
 	}
 	switch {
-	case run.Runs == 1 || asJSON(c):
+	case run.Runs == 1 && run.Pattern == "" || asJSON(c):
 	case run.Pattern == "":
 		printable.Fprintf(c.OutOrStdout(), "seed %v has %d runs; the checks below are those of its first\n", q.Seed, run.Runs)
 	default:
-		printable.Fprintf(c.OutOrStdout(), "seed %v fails in its run %d, which is that of the pattern %s\n", q.Seed, run.Runs, run.Pattern)
+		printable.Fprintf(c.OutOrStdout(), "seed %v fails in its run %d, which is that of the pattern %s\n", q.Seed, run.Nth, run.Pattern)
 	}
 	return run.Outcome, nil
 }

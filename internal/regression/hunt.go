@@ -41,6 +41,7 @@ func (r *Result) hunt(ctx context.Context, c campaign.Config) error {
 		c.Extra, c.PastLimitations, s.untested.left = 0, false, 0
 	}
 	private.Of(&c).CanaryForPass = true
+	private.Of(&c).ReportsOne = !r.KeepGoing && r.Expect == "" && len(r.Plans) == 0 // a saved plan may have shown the first
 	hunting, stop := ctx, func() {}
 	if r.Existing {
 		hunting, stop = context.WithCancel(ctx)

@@ -54,7 +54,7 @@ func (h *hunt) budgetFor(f Found) *effort.Budget {
 	switch {
 	case !h.ShrinkByCost || !f.profile().Guests: // without guests, a run takes milliseconds
 		return nil
-	case h.KeepGoing || !h.unexpected(f) || h.looksPast(f.Finding): // each is wanted, and shrinks alike in any shard
+	case h.searchesOn(f): // each is wanted, and shrinks alike in any shard
 		return effort.After(1, effort.Of(f.Outcome))
 	case h.budget == nil:
 		h.budget = effort.After(h.summary.Runs, h.work)

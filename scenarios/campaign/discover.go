@@ -6,11 +6,10 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
-// discover is the part of a hunt before triage. It completes the summary, and leaves the findings in h.seen.
+// discover is the part of a hunt before it tells its findings. It completes the summary, and leaves the findings in h.seen.
 func (h *hunt) discover() error {
 	defer h.limitTime()()
 	h.seeds = newSeeds(&h.Config, h.runner)
@@ -96,12 +95,8 @@ func (h *hunt) ends(f Found) bool {
 		return false
 	case f.Finding.Rule == programs.BusyLoop: // each new one costs seconds
 		return true
-	case h.KeepGoing || knownInRelease(f.Finding) || h.looksPast(f.Finding):
-		return false
-	case h.PastLimitations && f.profile().Processes && f.Finding.Class == outcome.Limitation:
-		return false
 	}
-	return !h.looksForWorse(f)
+	return !h.searchesOn(f) && !h.looksForWorse(f)
 }
 
 // stopReason says why the hunt left seeds or time unused, unless it was interrupted.

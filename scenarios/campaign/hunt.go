@@ -21,7 +21,7 @@ import (
 
 // Hunt runs plans until its seeds or its time are used up. It stops at the first finding, unless that is a known defect of a
 // library or it is told to keep going, and always at a finding that stalls virtual time.
-// Then it shrinks and confirms each distinct finding, the most informative first. When ctx ends,
+// It shrinks and confirms each distinct finding before it goes on, and returns them with the most informative first. When ctx ends,
 // it finishes the runs that are under way, and reports each finding with its best plan so far.
 func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	return newHunt(c, runnerOf(ctx, c.Pool)).run()
@@ -30,17 +30,19 @@ func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 // hunt decides which trial comes next, from the results so far. Its runner decides whether that can still be made.
 type hunt struct {
 	Config
-	runner   *lab.Runner
-	seeds    *seeds
-	profiles []trial.Profile // of the scenarios
-	began    time.Time
-	limited  bool // the runs of the search end at a deadline: see limitTime
+	runner    *lab.Runner
+	finishing *lab.Runner // the same, without the deadline of the search
+	seeds     *seeds
+	profiles  []trial.Profile // of the scenarios
+	clock     *searchClock
+	limited   bool // the runs of the search end at a deadline: see limitTime
 
 	summary  Summary
 	gaps     seedGaps
 	seen     []Found        // one for each findingKey, from the first run that showed it
 	firstRun map[string]int // by signature: the number of that run
-	triaged  []triaged
+	done     []triaged      // those of seen that have had their triage
+	triaged  []triaged      // the findings and variants whose runs their siblings may share
 	work     uint64         // of all runs of the search
 	budget   *effort.Budget // that the findings share; nil before the first
 	// loadsChecked names the scenarios whose load has had its control run.
@@ -55,7 +57,8 @@ type hunt struct {
 }
 
 func newHunt(c Config, runner *lab.Runner) *hunt {
-	h := &hunt{Config: c, runner: runner, began: time.Now(), firstRun: map[string]int{}, summary: newSummary(c.Accept)}
+	h := &hunt{Config: c, runner: runner, finishing: runner, firstRun: map[string]int{}, summary: newSummary(c.Accept)}
+	h.clock = &searchClock{began: time.Now()}
 	h.gaps, h.variants, h.accepted = newSeedGaps(c), newVariantSearch(runner), map[string][]Found{}
 	for _, s := range c.Scenarios {
 		h.profiles = append(h.profiles, trial.ProfileOf(s))
@@ -66,21 +69,15 @@ func newHunt(c Config, runner *lab.Runner) *hunt {
 }
 
 func (h *hunt) run() (Summary, []Found, error) {
+	began := time.Now()
 	err := h.discover()
 	if err == nil && len(h.seen) == 0 {
 		h.warnOfAcceptedVariants()
 	}
-	slices.SortStableFunc(h.seen, func(a, b Found) int { return a.rank() - b.rank() })
-	for i, f := range h.seen {
-		if err != nil || len(h.told) > 0 && h.stuck() {
-			break // after an abort there are no workers to look at more with
-		}
-		if h.Listen.Closer != nil {
-			h.Listen.Closer(f.Finding, i+1, len(h.seen))
-		}
-		err = h.tellWithVariants(f)
+	if err == nil {
+		err = h.tellAll()
 	}
-	h.summary.WallNS = int64(time.Since(h.began))
+	h.summary.WallNS = int64(time.Since(began))
 	return h.summary, h.told, err
 }
 
@@ -126,7 +123,7 @@ func (h *hunt) jobsOfSeeds(yield func(job) bool) {
 func (h *hunt) job(of trial.Profile, seed scenarios.Seed) job {
 	j := job{seed: seed, first: h.trialOf(of, seed)}
 	if of.Processes {
-		j.first.Fresh = h.singleSeed() && !h.seeds.observesFirst(j) // a snapshot and its audit take two start-ups
+		j.first.Fresh = h.singleSeed() && !h.seeds.hasSeveralRuns(j) // a snapshot and its audit take two start-ups
 		j.outline = of.Scenario.Draw(seed.Root)
 	}
 	return j
@@ -188,7 +185,10 @@ func (h *hunt) take(j job, r seedResult) (enough bool, _ error) {
 		h.summary.Findings = len(h.seen)
 		h.Listen.Progress(h.summary)
 	}
-	return h.enough(), nil
+	if h.enough() {
+		return true, nil
+	}
+	return false, h.finishNew()
 }
 
 // seeAll takes the findings of one run of a seed.
@@ -223,5 +223,7 @@ func (h *hunt) see(seen Found) {
 	if h.Listen.Seen != nil {
 		h.Listen.Seen(seen)
 	}
-	h.compareEarly(seen)
+	if !h.searchesOn(seen) {
+		h.compareEarly(seen)
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -49,7 +50,11 @@ func (configMethods) RunSeed(c *Config, s *scenarios.Scenario, q worker.Request)
 	first := private.Of(&q).Trial(q)
 	first.Of = trial.ProfileOf(s)
 	r, err := newSeeds(c, runnerOf(context.Background(), c.Pool)).run(job{first: first})
-	return seedRun{r.Outcome, r.Plan, 1 + r.Further, r.Pattern}, err
+	run := seedRun{Outcome: r.Outcome, Plan: r.Plan, Runs: 1 + r.Further, Nth: 1 + r.Further, Pattern: r.Pattern}
+	if r.Pattern == patterns.Simple {
+		run.Nth = 1
+	}
+	return run, err
 }
 
 // Runner carries out requests, several at a time: a worker.Pool, or who knows some of the answers already.

@@ -23,8 +23,12 @@ type configPrivate = private.Field[configMethods]
 type configMethods struct {
 	// CanaryForPass is for a caller that shows the canary only with a pass. A hunt of seeds then plants it last, if nothing has failed.
 	CanaryForPass bool
+	// ReportsOne is for a caller that reports the first bug of the programs, and only names the findings after it.
+	ReportsOne bool
 	// AfterSeeds, if set, is told when a hunt begins to examine an acceptance, or to check that its test can show a loss.
 	AfterSeeds func(step string)
+	// Finished, if set, gets a finding that is shrunk and confirmed while the search goes on. The listener gets it at the end.
+	Finished func(Found)
 }
 
 func (c *Config) beginStep(step string) {
@@ -38,6 +42,7 @@ type seedRun struct {
 	Outcome *outcome.Outcome
 	Plan    *scenarios.Plan // nil if the worker has drawn it from the seed
 	Runs    int             // that the seed had
+	Nth     int             // of those is the one that stands, if it has a pattern
 	Pattern string          // whose own run it is; empty for the first
 }
 

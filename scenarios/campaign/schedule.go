@@ -157,7 +157,7 @@ func (s *scheduler) timeIsUp() bool {
 	if s.hunt.limited && len(s.firstOf) == 0 {
 		last -= min(max(0, s.firstTook+s.latestTook-overtime(last)), last/2)
 	}
-	return s.hunt.For > 0 && s.queue.Started() > 0 && time.Since(s.hunt.began) > last
+	return s.hunt.For > 0 && s.queue.Started() > 0 && s.hunt.clock.used() > last
 }
 
 func (s *scheduler) noteTime(took time.Duration) {
@@ -180,7 +180,7 @@ func (s *scheduler) wantsMore() bool {
 // shortOfTime reports whether the waiting runs would take over half of the time that is left. A hunt counts no run after the first
 // that it has left out, so its last runs start in order. It must be called with s.mu held.
 func (s *scheduler) shortOfTime() bool {
-	used := time.Since(s.hunt.began)
+	used := s.hunt.clock.used()
 	perRun := used / time.Duration(max(1, s.queue.Started()))
 	return s.hunt.For > 0 && used+2*perRun*time.Duration(s.queue.Len()) > s.hunt.For
 }
@@ -226,7 +226,7 @@ func (s *scheduler) start(worker int, late bool) bool {
 }
 
 // noteFailure hurries the runs before a new finding, because it is reported only after them. It reports whether the run keeps its worker
-// until it is taken: it may end the hunt, and the finding would otherwise wait for a run that is of no use.
+// until it is taken: the hunt then ends or shrinks the finding, which must not wait for the runs of a later seed.
 func (s *scheduler) noteFailure(number int, r result) (keepsWorker bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -242,5 +242,5 @@ func (s *scheduler) noteFailure(number int, r result) (keepsWorker bool) {
 	} else { // only the first run of a finding gives its timeline, and hundreds of outcomes may wait to be taken
 		r.Outcome.Plan, r.Outcome.History = nil, nil
 	}
-	return isNew && !ahead && !s.hunt.KeepGoing
+	return isNew && !ahead
 }

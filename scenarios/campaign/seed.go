@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
@@ -29,6 +30,7 @@ func PlanOf(pool *worker.Pool, s *scenarios.Scenario, seed scenarios.Seed) (*sce
 
 func (r *seeds) firstPlan(of trial.Profile, seed scenarios.Seed) (*scenarios.Plan, error) {
 	x := r.begin(job{first: trial.Trial{Of: of, Source: trial.Source{Seed: seed}}})
+	x.withoutSimple = true
 	t, _ := x.next()
 	if x.err != nil {
 		return nil, x.err
@@ -39,24 +41,8 @@ func (r *seeds) firstPlan(of trial.Profile, seed scenarios.Seed) (*scenarios.Pla
 // run makes the runs of a job's seed, up to the first that decides it, unless the seed goes on. Beside an error, it returns
 // what the runs before that have shown.
 func (r *seeds) run(j job) (seedResult, error) {
-	var runs []judgedRun
-	x, decidedAfter := r.begin(j), 0
-	for t, ok := x.next(); ok; t, ok = x.next() {
-		if decidedAfter > 0 && t.OfRoot { // the seed has a failure of its own
-			continue
-		}
-		run, observed, err := x.judge(t, len(runs) == 0)
-		if err != nil {
-			x.err = err
-			break
-		}
-		if runs = append(runs, run); r.config.decides(run, len(runs) == 1) {
-			if decidedAfter = cmp.Or(decidedAfter, len(runs)); !r.config.goesOn(j.first.Of, run) {
-				break
-			}
-		}
-		x.planner.Learn(t, observed)
-	}
+	x := r.begin(j)
+	runs, decidedAfter := x.judgeAll()
 	if len(runs) == 0 {
 		return seedResult{}, x.err
 	}
@@ -73,6 +59,33 @@ func (r *seeds) run(j job) (seedResult, error) {
 	return result, x.err
 }
 
+// judgeAll returns the runs of the seed, and how many of them have decided it, or 0. The first of them stands for a seed that
+// passes, so a simple run that decides nothing is listed second.
+func (x *plannedSeed) judgeAll() (runs []judgedRun, decidedAfter int) {
+	for t, ok := x.next(); ok; t, ok = x.next() {
+		if decidedAfter > 0 && t.OfRoot { // the seed has a failure of its own
+			continue
+		}
+		run, observed, err := x.judge(t)
+		if err != nil {
+			x.err = err
+			break
+		}
+		runs = append(runs, run)
+		if t.IsFirst() && decidedAfter == 0 {
+			slices.Reverse(runs)
+		}
+		if x.config.decides(run, t.IsFirst()) {
+			decidedAfter = cmp.Or(decidedAfter, len(runs))
+			if !x.config.goesOn(x.first.Of, run) {
+				break
+			}
+		}
+		x.planner.Learn(t, observed)
+	}
+	return runs, decidedAfter
+}
+
 // plannedSeed is a seed whose runs are under way.
 type plannedSeed struct {
 	*seeds
@@ -80,18 +93,20 @@ type plannedSeed struct {
 	planner  *planner.Planner
 	observed []observation
 	err      error // of a worker; it ends the seed
+
+	withoutSimple bool // the seed begins with its first run
 }
 
 func (r *seeds) begin(j job) *plannedSeed {
-	x := &plannedSeed{seeds: r, job: j}
+	x := &plannedSeed{seeds: r, job: j, withoutSimple: j.plan != nil} // a strategy has chosen how it begins
 	x.planner = planner.New(j.first.Seed.Root, x.outline)
 	return x
 }
 
-// observesFirst reports whether a seed begins with an observing run, and so has several runs.
-func (r *seeds) observesFirst(j job) bool {
+// hasSeveralRuns reports whether a seed is known to have more runs than its first.
+func (r *seeds) hasSeveralRuns(j job) bool {
 	t, ok := r.begin(j).planner.Next()
-	return ok && t.Purpose != planner.Search
+	return ok && !t.IsFirst()
 }
 
 // next returns the next run to judge, after it has made the observing runs that this aims by.
@@ -117,8 +132,9 @@ func (x *plannedSeed) trialOf(t planner.Try) trial.Trial {
 }
 
 func (x *plannedSeed) outline(t planner.Try) (o planner.Outline) {
-	isFirst := t.Pattern == "" && !t.OfRoot
+	isFirst := t.IsFirst()
 	switch {
+	case x.withoutSimple && t.Pattern == patterns.Simple:
 	case x.err != nil, !isFirst && !t.OfRoot && len(x.first.Seed.Branches) > 0: // a branch continues the first run only
 	case isFirst && x.plan != nil:
 		o.Exists = true
@@ -132,8 +148,8 @@ func (x *plannedSeed) outline(t planner.Try) (o planner.Outline) {
 const onlyOfFirstRun = trial.Output | trial.Trace | trial.CrashPoints | trial.States | trial.Code
 
 // judge makes a run of the seed. Only the first has the plan that the job may have.
-func (x *plannedSeed) judge(try planner.Try, isFirst bool) (run judgedRun, _ patterns.Observation, err error) {
-	t := x.first
+func (x *plannedSeed) judge(try planner.Try) (run judgedRun, _ patterns.Observation, err error) {
+	t, isFirst := x.first, try.IsFirst()
 	t.Purpose, t.Accepted, t.Keep = trial.Search, x.config.Accept, t.Keep&^onlyOfFirstRun.If(!isFirst)|trial.Observation
 	if try.OfRoot {
 		t.Purpose, run.repeats = trial.Repeat, fmt.Sprint(try.Run)

@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
@@ -59,6 +60,8 @@ func (c *Config) decides(run judgedRun, isFirst bool) bool {
 func (c *Config) goesOn(of trial.Profile, run judgedRun) bool {
 	findings := run.Outcome.Findings()
 	switch {
+	case run.Pattern == patterns.Simple && c.Wanted == "" && (c.KeepGoing || !slices.ContainsFunc(findings, isOwnBug)):
+		return !slices.ContainsFunc(findings, needsWatchdog) // it must not hide what the first run shows
 	case !c.KeepGoing || c.Wanted != "" || len(c.Expected[of.Name]) > 0: // the user wants one finding, or a particular one
 		return false
 	case run.untested() != nil:
@@ -75,14 +78,17 @@ func (c *Config) reports(scenario string, f outcome.Finding) bool {
 	return verdict.Reported(verdict.BesideExpected(c.Accept, c.Expected[scenario]...), f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Decides(f))
 }
 
-// standing returns the run that stands for a seed: the one that decided it, or else the first with a library's defect to report.
+// standing returns the run that stands for a seed: the one that decided it, or else one with a library's defect to report. Of
+// those, a simple run has the smallest plan.
 func (c *Config) standing(runs []judgedRun) int {
-	if last := len(runs) - 1; c.decides(runs[last], false) {
+	reportable := func(run judgedRun) bool { return run.untested() == nil && c.reportsAny(run.Outcome) }
+	switch last := len(runs) - 1; {
+	case c.decides(runs[last], false):
 		return last
+	case last > 0 && runs[1].Pattern == patterns.Simple && reportable(runs[1]) && !c.decides(runs[0], true):
+		return 1
 	}
-	return max(0, slices.IndexFunc(runs, func(run judgedRun) bool {
-		return run.untested() == nil && c.reportsAny(run.Outcome)
-	}))
+	return max(0, slices.IndexFunc(runs, reportable))
 }
 
 // merge returns the result of a seed's runs.

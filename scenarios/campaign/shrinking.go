@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -50,7 +51,7 @@ func (t Triager) shrink(f *Found, signature string) (*outcome.Outcome, error) {
 	search := func() *scenarios.Plan { return s.searchAhead(start, fails) }
 	f.Plan = search()
 	f.Plan = s.keepPremises(s.dropUnfired(f.Plan, s.fails), fails, search)
-	if s.err == nil {
+	if s.err == nil && !s.isSmallEnough(f.Plan) {
 		s.anchor(fails)
 	}
 	if s.err != nil {
@@ -78,6 +79,12 @@ func (s *shrinking) searchAhead(start *scenarios.Plan, fails func(*scenarios.Pla
 
 // search tries the guesses, and then shrinks the best of them as thoroughly as the triager can afford.
 func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, runs int) *scenarios.Plan {
+	if s.isSmallEnough(p) {
+		if control := trial.WithoutFaults(p); runs > 0 && fails(control) {
+			return control
+		}
+		return p
+	}
 	searches := private.Of(s.found.Scenario).Within(s.found.Scenario, s.found.Original, s.keep)
 	p, guesses := searches.Guess(p, s.cluesWithRequests(), s.signature, fails, runs)
 	if s.budget == nil {
@@ -85,6 +92,12 @@ func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, 
 	}
 	p, _ = searches.ShrinkBriefly(p, fails, runs-guesses)
 	return p
+}
+
+// isSmallEnough reports whether a plan is that of a costly simple run. The only question left is whether it needs its fault.
+func (s *shrinking) isSmallEnough(p *scenarios.Plan) bool {
+	isSimple := len(p.Faults) == 1 && len(p.Lasting)+len(p.Ops) == 0 && p.Faults[0].Pattern == patterns.Simple
+	return isSimple && s.Quick && s.budget != nil
 }
 
 // cluesWithRequests lets the guesses learn from their own runs. That holds up the candidates that run ahead, so it is only for

@@ -15,18 +15,25 @@ const sharedPlanNote = "Its plan was shrunk for other findings of the run too; z
 // triaged is a finding before and after triage.
 type triaged struct{ seen, result Found }
 
-// siblings returns the results for the earlier findings of the same run, if this one may use them. A hunt that keeps going
-// shrinks each finding by itself, except the anomalies of transactions, of which one cause gives many.
+// siblings returns the results for the earlier findings of the same run, if this one may use them.
 func (h *hunt) siblings(seen Found) (all []Found) {
-	if !seen.of.Guests || h.KeepGoing && !isAnomaly(seen) {
+	if !seen.of.Guests {
 		return nil
 	}
 	for _, t := range h.triaged {
-		if t.seen.Outcome == seen.Outcome && h.secondary(seen) {
+		if t.seen.Outcome == seen.Outcome && h.mayShare(seen, t.result) && h.secondary(seen) {
 			all = append(all, t.result)
 		}
 	}
 	return all
+}
+
+// mayShare reports whether a finding may take the plan of a sibling. A hunt that keeps going shrinks each finding by itself,
+// except the anomalies of transactions, of which one cause gives many, and where more runs would gain nothing or cannot be had.
+// A shard has other siblings than the whole hunt, and must come to the same plans.
+func (h *hunt) mayShare(seen, sibling Found) bool {
+	isMinimal := seen.profile().Costly && len(sibling.Plan.Faults) <= 1 && h.Shard.Of == 0
+	return !h.KeepGoing || isAnomaly(seen) || isMinimal || h.finishing.Context().Err() != nil
 }
 
 func isAnomaly(f Found) bool { return f.Finding.Checker == opname.Isolation }

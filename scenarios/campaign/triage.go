@@ -54,7 +54,7 @@ func (h *hunt) triage(seen Found, adjust func(*Triager)) (f Found, err error) {
 	if shared, ok := h.fromSibling(seen); ok {
 		return shared, nil
 	}
-	if costly(seen.Finding) {
+	if costly(seen.Finding) || h.isOnlyNamed(seen) {
 		return seen, nil
 	}
 	t := h.triager(seen)
@@ -79,9 +79,15 @@ func (h *hunt) triage(seen Found, adjust func(*Triager)) (f Found, err error) {
 	return f, err
 }
 
+// isOnlyNamed reports whether a finding of real processes will get no report, so that its replay would serve nobody.
+func (h *hunt) isOnlyNamed(seen Found) bool {
+	isReported := func(f Found) bool { return isOwnBug(f.Finding) && h.unexpected(f) && f.Reproduced > 0 }
+	return private.Of(&h.Config).ReportsOne && seen.of.Processes && seen.Finding.Defect == "" && slices.ContainsFunc(h.told, isReported)
+}
+
 // triager decides how many runs a finding is worth.
 func (h *hunt) triager(seen Found) Triager {
-	t := Triager{runner: h.runner, Runs: h.Shrink, Replays: h.Confirm, Quick: seen.profile().Costly, Progress: h.Listen.Shrinking}
+	t := Triager{runner: h.finishing, Runs: h.Shrink, Replays: h.Confirm, Quick: seen.profile().Costly, Progress: h.Listen.Shrinking}
 	if seen.profile().Processes {
 		t.seen = seen.Outcome
 	}
@@ -108,7 +114,7 @@ func (h *hunt) triager(seen Found) Triager {
 // that is often a consequence.
 func (h *hunt) secondary(f Found) bool {
 	i := slices.IndexFunc(h.seen, func(g Found) bool { return keyOf(g.Finding) == keyOf(f.Finding) })
-	return slices.ContainsFunc(h.seen[:i], func(g Found) bool { return g.Finding.Rule != programs.Stuck })
+	return slices.ContainsFunc(h.seen[:i], func(g Found) bool { return g.Finding.Rule != programs.Stuck && g.rank() <= f.rank() })
 }
 
 // Triage is Triager.Triage with at most budget runs of shrinking, and so many replays.

@@ -97,7 +97,7 @@ func (h *hunt) shrinkSample(s sample, shown []traits) (Found, error) {
 
 // variantsOf returns the samples of a triaged finding that have other places, each shrunk and confirmed.
 func (h *hunt) variantsOf(first Found) (variants []Found, err error) {
-	if !h.KeepGoing || !h.mayHaveVariants(first) || placeOf(first) == (place{}) {
+	if !h.KeepGoing || h.stuck() || !h.mayHaveVariants(first) || placeOf(first) == (place{}) {
 		return nil, nil
 	}
 	shown, v := []traits{traitsOf(first.Outcome, first.Finding)}, h.variants
@@ -138,23 +138,20 @@ func (h *hunt) tell(f Found) error {
 	return h.Listen.Finding(f)
 }
 
-// tellWithVariants triages and tells a finding, and then its variants.
-func (h *hunt) tellWithVariants(seen Found) error {
-	f, err := h.triage(seen, func(*Triager) {})
-	isTold := func(earlier Found) bool { return keyOf(earlier.Finding) == keyOf(f.Finding) }
-	if err != nil || f.Finding.Defect != seen.Finding.Defect && slices.ContainsFunc(h.told, isTold) { // its name was not confirmed
-		return err
-	}
-	if err := h.tell(f); err != nil {
-		return err
-	}
-	variants, err := h.variantsOf(f)
-	for _, v := range variants {
-		if err := h.tell(v); err != nil {
+// tellVariants looks for those of each finding that has been told, and tells them.
+func (h *hunt) tellVariants(firsts []Found) error {
+	for _, f := range firsts {
+		variants, err := h.variantsOf(f)
+		for _, v := range variants {
+			if err := h.tell(v); err != nil {
+				return err
+			}
+		}
+		if err != nil {
 			return err
 		}
 	}
-	return err
+	return nil
 }
 
 // variantID is the ID of a signature's first finding, or of a later one.

@@ -18,7 +18,7 @@ type Runner struct {
 	ctx      context.Context
 	cache    *cache
 	budget   *effort.Budget
-	deadline time.Time
+	deadline func() time.Time // nil for none
 	optional bool
 }
 
@@ -31,8 +31,8 @@ func (r Runner) Paying(b *effort.Budget) *Runner {
 	return &r
 }
 
-// Until returns one that ends its runs at a deadline, with trial.ErrOvertime.
-func (r Runner) Until(deadline time.Time) *Runner {
+// Until returns one that ends its runs at a deadline, with trial.ErrOvertime. Each run asks for it as it begins.
+func (r Runner) Until(deadline func() time.Time) *Runner {
 	r.deadline = deadline
 	return &r
 }
@@ -107,12 +107,15 @@ func (r *Runner) perform(t trial.Trial) (x trial.Result, err error) {
 // send gives one request to the workers, and counts it.
 func (r *Runner) send(t trial.Trial, isolated bool) (trial.Result, error) {
 	r.mu.Lock()
-	order := Order{Trial: t, Deadline: r.deadline, Loops: slices.Clone(r.loops), Last: isolated}
+	order := Order{Trial: t, Loops: slices.Clone(r.loops), Last: isolated}
 	r.mu.Unlock()
+	if r.deadline != nil {
+		order.Deadline = r.deadline()
+	}
 	order.Fresh = needsNewProcess(t) || isolated && t.Purpose.Follow != trial.Nothing
 	x, err := r.Carry(order)
 	r.count(t, x)
-	if errors.Is(err, trial.ErrDeadline) && !r.deadline.IsZero() && !time.Now().Before(r.deadline) {
+	if errors.Is(err, trial.ErrDeadline) && r.deadline != nil && !time.Now().Before(order.Deadline) {
 		err = trial.ErrOvertime
 	}
 	return x, err

@@ -141,7 +141,7 @@ func init() {
 			ownRuns = append(ownRuns, p)
 		}
 	}
-	byName[""], byName[recoveries.Name] = custom, recoveries
+	byName[""], byName[recoveries.Name], byName[Simple] = custom, recoveries, simple
 	byName[reconnects.Name], longCut.further = reconnects, longCutInRecovery
 	byName["slow-ensemble"] = slowLeader // stored plans have this name, and the gate must keep the fault in their neighbors
 }

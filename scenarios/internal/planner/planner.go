@@ -18,6 +18,12 @@ type Run struct {
 	OfEnsemble bool `json:"of_ensemble,omitempty"`
 }
 
+// IsFirst reports whether this is the run of a seed that combines its patterns. Only a simple run comes before it.
+func (r Run) IsFirst() bool { return r.Pattern == "" && !r.OfRoot }
+
+// isUnaimed reports whether this is the simple run that waits for no observing run.
+func (r Run) isUnaimed() bool { return r.Pattern == patterns.Simple && !patterns.AimsSimply(r.Seed) }
+
 // Purpose says what becomes of a run.
 type Purpose string
 
@@ -64,7 +70,11 @@ type Planner struct {
 // New returns the planner of a seed.
 func New(seed uint64, outline func(Try) Outline) *Planner {
 	first := Try{Run: Run{Seed: seed}, Purpose: Search}
-	return &Planner{seed: seed, outline: outline, queue: []Try{first}, observed: map[Run]patterns.Observation{}}
+	p := &Planner{seed: seed, outline: outline, queue: []Try{first}, observed: map[Run]patterns.Observation{}}
+	if patterns.BeginsSimply(seed) {
+		p.queue = []Try{{Run: Run{Seed: seed, Pattern: patterns.Simple}, Purpose: Search}, first}
+	}
+	return p
 }
 
 // Next returns the next run, or false if the seed has no more. Learn must get its observation before the next call.
@@ -75,7 +85,8 @@ func (p *Planner) Next() (Try, bool) {
 		if missing != nil {
 			return *missing, true
 		}
-		if o.Exists && t.Aim == nil && !t.OfRoot && (o.AtClasses || o.AtTriggers || o.AtRecovery) {
+		aims := o.AtClasses || o.AtTriggers || o.AtRecovery || t.Pattern == patterns.Simple
+		if o.Exists && t.Aim == nil && !t.OfRoot && aims && !t.isUnaimed() {
 			seen, missing := p.ofRoot(o, t.Cluster)
 			if missing != nil {
 				return *missing, true

@@ -16,7 +16,7 @@ func (p *Planner) addStart(t *Try) (o Outline, missing *Try) {
 		t.Cluster = &seen
 		o = p.outline(*t)
 	}
-	if o.MayBranchWarm && t.Pattern != "" {
+	if o.MayBranchWarm && t.Pattern != "" && !t.isUnaimed() {
 		seen, missing := p.ofRoot(Outline{AtEnsemble: o.AtEnsemble}, t.Cluster)
 		t.Root = &seen
 		return o, missing
