@@ -45,7 +45,13 @@ func (s *shrinker) guess(run *clues.Run, signature string) {
 	if !g.runsInFull() {
 		few = g.simplerFault(run) || few
 	}
-	if !few && !g.oneEffect() {
+	switch {
+	case few:
+	case g.isCrowdedAndCostly():
+		if !g.byHalves() && !g.oneEffect() {
+			g.elsewhere(g.fired[len(g.fired)-1])
+		}
+	case !g.oneEffect():
 		g.bisect()
 	}
 	g.preferRequest()

@@ -1,0 +1,87 @@
+package scenarios
+
+import (
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// Where each run costs as much as a seed, a wrong guess removes nothing. Halves and whole patterns remove most of a crowded plan
+// in a few runs, so they come before the guesses that invent a fault.
+
+// manyFaults are too many to try each alone.
+const manyFaults = 4
+
+// isCrowdedAndCostly reports whether those steps come first.
+func (g *guesser) isCrowdedAndCostly() bool { return g.runsInFull() && len(g.fired) > manyFaults }
+
+// byHalves reports whether the plan fails with at most two faults. Otherwise it leaves the fewest first faults with which it
+// fails, without the patterns that it does not need.
+func (g *guesser) byHalves() bool {
+	before := g.successes
+	n := g.firstFaults()
+	if g.successes == before { // it needs the last that fired, and the plan still has those that did not
+		g.keep(g.fired, g.best.Duration)
+	}
+	g.fired = g.fired[:n]
+	last := g.fired[n-1]
+	if n == 1 || g.only(last) || g.plainFaultAt(last) || g.only(g.fired[n-2:]...) {
+		return true
+	}
+	g.dropPatterns(g.planned[last.Index].Pattern)
+	return len(g.best.Faults) <= 2
+}
+
+// dropPatterns tries the plan with only the pattern of a fault that it needs, and otherwise without each of the others.
+func (g *guesser) dropPatterns(needed string) {
+	patternOf := func(f clues.Fault) string { return g.planned[f.Index].Pattern }
+	without := func(unwanted func(clues.Fault) bool) bool {
+		rest := slices.DeleteFunc(slices.Clone(g.fired), unwanted)
+		if len(rest) == len(g.fired) || !g.keep(rest, g.best.Duration) {
+			return false
+		}
+		g.fired = rest
+		return true
+	}
+	if without(func(f clues.Fault) bool { return patternOf(f) != needed }) {
+		return
+	}
+	tried := []string{needed}
+	for _, f := range slices.Clone(g.fired) {
+		if pattern := patternOf(f); !slices.Contains(tried, pattern) {
+			tried = append(tried, pattern)
+			without(func(f clues.Fault) bool { return patternOf(f) == pattern })
+		}
+	}
+}
+
+// plainFaultAt tries the faults of the simple runs in place of one that the failure needs: a lost reply and an expiry at its
+// request, and at its time an expiry and a cut of the first client in the evidence.
+func (g *guesser) plainFaultAt(needed clues.Fault) bool {
+	if len(g.calm.requests) == 0 { // the programs do not use ZooKeeper
+		return false
+	}
+	var plain []fault.Clause
+	at := wholeMillis(needed.Begin)
+	if needed.Request != "" && g.planned[needed.Index].On != fault.OnRacing {
+		for _, c := range []fault.Clause{atWrite(fault.Reset, fault.OnReplying, needed.Request), atWrite(fault.Expire, fault.OnReply, needed.Request)} {
+			c.At, c.Nth = max(0, at-reactionTime), 1
+			plain = append(plain, c)
+		}
+	}
+	if i := slices.IndexFunc(g.evidence, func(e clues.Event) bool { return e.Client > 0 }); i >= 0 {
+		who, pastSession := fault.Client(g.evidence[i].Client), g.best.Session*3/2+clock.Span(time.Second)
+		plain = append(plain, fault.Clause{Kind: fault.Expire, Who: who, At: at})
+		plain = append(plain, fault.Clause{Kind: fault.Cut, Who: who, At: at, For: pastSession, Scaled: true})
+	}
+	var allowed []fault.Clause
+	for _, c := range plain {
+		if c, ok := g.asDrawn(c); ok {
+			allowed = append(allowed, c)
+		}
+	}
+	return g.anyAlone(allowed, len(allowed))
+}

@@ -1,0 +1,45 @@
+package scenarios_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
+	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+func TestCostlyPlansShrinkByHalvesAndByPatterns(t *testing.T) {
+	const tenth = clock.Span(100 * time.Millisecond)
+	s := scenarios.Servers()
+	p := s.Draw(1)
+	p.Faults, p.Ops, p.Duration, p.Root = nil, nil, 100*tenth, &resolved.Root{Noise: 1}
+	p.Engine = scenarios.Engine
+	run := &clues.Run{Evidence: map[string][]clues.Event{"lost": {{Begin: 95 * tenth, End: 95 * tenth}}}}
+	for i := range 48 {
+		at, pattern := clock.Span(2*i+1)*tenth, []string{"basic", "holds", "lost-replies", "lost-requests"}[i%4]
+		p.Faults = append(p.Faults, fault.Clause{Kind: fault.Reset, Who: fault.Client(1), At: at, Pattern: pattern})
+		run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: at, End: at})
+	}
+	for name, c := range map[string]struct {
+		needed     []int
+		left, runs int
+	}{
+		"one":                {[]int{17}, 1, 10},
+		"three of a pattern": {[]int{1, 5, 9}, 3, 13},
+		"of two patterns":    {[]int{0, 5, 9}, 6, 16},
+	} {
+		lacks := func(q *scenarios.Plan) func(int) bool {
+			return func(i int) bool { return !slices.Contains(q.Faults, p.Faults[i]) }
+		}
+		small, runs := private.Of(s).Guess(p, run, "lost", func(q *scenarios.Plan) bool { return !slices.ContainsFunc(c.needed, lacks(q)) }, 100)
+		require.Len(t, small.Faults, c.left, name)
+		require.LessOrEqual(t, runs, c.runs, name)
+	}
+}
