@@ -1,6 +1,11 @@
 package neighbors
 
-import "github.com/zoobreak/zoobreak/internal/effort"
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/effort"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
 
 var toMeasure = limit{fewest: 6, most: 40, cost: 1_500_000}
 
@@ -15,6 +20,9 @@ func (n *Set) Measure(runner Runner, budget *effort.Budget) (*Stored, error) {
 	families := n.families()
 	if families[0] == Longer && len(families) > 2 { // it costs several seeds, so another under load comes first
 		families[0], families[1] = families[1], families[0]
+	}
+	if families[0] == Repeated && n.restartsProcesses() { // each restart costs about as much as a seed
+		families = append(families[1:], Repeated)
 	}
 	rates := make([]Rate, len(families))
 	t := &trials{set: n, runner: runner, progress: Progress{Most: toMeasure.most}}
@@ -34,6 +42,13 @@ func (n *Set) Measure(runner Runner, budget *effort.Budget) (*Stored, error) {
 		best = highest(rates, Rate.atLeast)
 	}
 	return &Stored{Family: families[best], Rate: rates[best], Limits: n.limits, Original: n.stored.Unshrunk()}, nil
+}
+
+func (n *Set) restartsProcesses() bool {
+	restarts := func(c fault.Clause) bool {
+		return c.NeedsOwnClient() && slices.Contains([]fault.Kind{fault.Kill, fault.Restart, fault.PowerLoss}, c.Kind)
+	}
+	return n.plan.Root != nil && slices.ContainsFunc(n.plan.Faults, restarts)
 }
 
 // highest returns the index of the rate with the highest score. Of equal families, the first is the likeliest to survive an edit.
