@@ -68,6 +68,8 @@ type call struct {
 	target string // equal for the repetitions of a call
 	at     clock.Instant
 	failed bool
+	// refused says that it has failed with an answer, which is normal for a look at a missing node.
+	refused bool
 }
 
 func (j *judge) stormOf(x recorded.RepeatedError) storm {
@@ -81,8 +83,11 @@ func (j *judge) stormOf(x recorded.RepeatedError) storm {
 	isRepeated := func(c call) bool { return 2*failures[c.target] >= x.Rounds }
 	s.repeatsCall = slices.ContainsFunc(calls, isRepeated)
 	for _, c := range calls {
-		// A loop that retries may have successes too, such as the read before each refused write.
-		if !c.failed && (isRepeated(c) || !j.repeatsErrorAt(x.Process, c.at)) {
+		showsPace := !c.failed
+		if !isRepeated(c) { // a loop that retries may have successes too, such as the read before each refused write
+			showsPace = (!c.failed || c.refused) && !j.repeatsErrorAt(x.Process, c.at)
+		}
+		if showsPace {
 			s.successes = append(s.successes, c.at)
 		}
 	}
@@ -99,18 +104,18 @@ func (j *judge) repeatsErrorAt(process int, at clock.Instant) bool {
 func (j *judge) callsOf(process int) (all []call) {
 	for _, op := range j.Requests(process, 0, held.Endless) {
 		if op.Path != "" || op.Status != history.OK { // a ping or a handshake is no work
-			all = append(all, call{op.Name + " " + string(op.Path), op.CallAt, op.Status != history.OK})
+			all = append(all, call{op.Name + " " + string(op.Path), op.CallAt, op.Status != history.OK, op.Status == history.Fail})
 		}
 	}
 	for i := range j.Facts {
 		switch f := &j.Facts[i]; {
 		case f.Client != process || f.Guest == nil:
 		case f.Kind == history.Dialed && f.Guest.ZooKeeper && f.Guest.Error != "": // a library tries its servers in turn
-			all = append(all, call{"dial ZooKeeper", f.At, true})
+			all = append(all, call{target: "dial ZooKeeper", at: f.At, failed: true})
 		case f.Kind == history.Dialed && !f.Guest.ZooKeeper:
-			all = append(all, call{"dial " + f.Guest.Address, f.At, f.Guest.Error != ""})
+			all = append(all, call{target: "dial " + f.Guest.Address, at: f.At, failed: f.Guest.Error != ""})
 		case (f.Kind == factkind.AttemptSucceeded || f.Kind == factkind.AttemptFailed) && f.Guest.Statement != nil:
-			all = append(all, call{"attempt " + f.Guest.Statement.Name, f.At, f.Kind == factkind.AttemptFailed})
+			all = append(all, call{target: "attempt " + f.Guest.Statement.Name, at: f.At, failed: f.Kind == factkind.AttemptFailed})
 		}
 	}
 	return all

@@ -39,6 +39,7 @@ func TestAStormNeedsASignOfARetry(t *testing.T) {
 		{name: "no pause", message: refused, run: inOutage(time.Second), lines: 9000, isStorm: true},
 		{name: "faster when it fails", message: lost, run: inOutage(time.Second), isStorm: true},
 		{name: "as fast when it works", message: lost, run: inOutage(pace)},
+		{name: "its load asks for a missing node", message: lost, run: inOutage(time.Second).repeats("exists", history.Fail, 70, 72, pace)},
 		{name: "its callers set the pace", message: lost, run: inOutage(time.Second), prompted: 140},
 		{name: "it never had time to work", message: lost, run: emptyStory().suffers("cut").at(70)},
 		{name: "one request is refused", message: refused, run: refusing(), isStorm: true},

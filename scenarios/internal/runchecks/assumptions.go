@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/warnings"
-	"github.com/zoobreak/zoobreak/wire"
 )
 
 // BrokenAssumptions returns a warning for each way in which the declarations of a run have turned off a check.
@@ -22,14 +21,14 @@ func brokenAssumption(subject, remedy, format string, args ...any) history.Warni
 
 // unequalPermits finds a lock whose limit is checked only against the greatest of several numbers.
 func unequalPermits(log *history.Log) []history.Warning {
-	first := map[wire.Path]*history.Fact{}
+	first := map[string]*history.Fact{}
 	for i := range log.Facts {
 		f := &log.Facts[i]
 		if f.Kind != factkind.DeclaredPermits || f.Guest == nil {
 			continue
 		}
-		if other := first[f.Path]; other == nil {
-			first[f.Path] = f
+		if other := first[string(f.Path)]; other == nil {
+			first[string(f.Path)] = f
 		} else if other.Guest.Permits != f.Guest.Permits {
 			return []history.Warning{brokenAssumption("a lock has several numbers of permits", "declare the same number everywhere",
 				"%s declared %d permits for %s, and %s declared %d, so only the greater limit is checked",

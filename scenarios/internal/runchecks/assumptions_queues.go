@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
-	"github.com/zoobreak/zoobreak/wire"
 )
 
 // The rules of queues assume that a name identifies an item in the whole run. Two puts of one name may be two items, or two tries
@@ -15,7 +14,7 @@ import (
 
 // itemName is all that was declared under one name in one queue.
 type itemName struct {
-	queue     wire.Path
+	queue     string
 	id        string
 	puts      []*history.Fact // the first declaration of each; a retry is none
 	isOpen    map[int]uint64  // by producer, the position of its put that is not acknowledged
@@ -38,13 +37,13 @@ func (it *itemName) see(f *history.Fact, deaths history.Deaths) {
 }
 
 // itemNames returns them in the order of their first use, and the queues that are declared at-most-once.
-func itemNames(log *history.Log) (all []*itemName, atMostOnce []wire.Path) {
+func itemNames(log *history.Log) (all []*itemName, atMostOnce []string) {
 	var deaths history.Deaths
 	named := map[[2]string]*itemName{}
 	for i := range log.Facts {
 		f := &log.Facts[i]
-		if f.Kind == factkind.DeclaredAtMostOnce && !slices.Contains(atMostOnce, f.Path) {
-			atMostOnce = append(atMostOnce, f.Path)
+		if f.Kind == factkind.DeclaredAtMostOnce && !slices.Contains(atMostOnce, string(f.Path)) {
+			atMostOnce = append(atMostOnce, string(f.Path))
 		}
 		isStep := f.Kind == factkind.DeclaredEnqueuing || f.Kind == factkind.DeclaredEnqueued || f.Kind == factkind.DeclaredProcessed
 		if !isStep || f.Guest == nil {
@@ -55,7 +54,7 @@ func itemNames(log *history.Log) (all []*itemName, atMostOnce []wire.Path) {
 		}
 		key := [2]string{string(f.Path), f.Guest.Data}
 		if named[key] == nil {
-			named[key] = &itemName{queue: f.Path, id: f.Guest.Data, isOpen: map[int]uint64{}}
+			named[key] = &itemName{queue: string(f.Path), id: f.Guest.Data, isOpen: map[int]uint64{}}
 			all = append(all, named[key])
 		}
 		named[key].see(f, deaths)
@@ -65,7 +64,7 @@ func itemNames(log *history.Log) (all []*itemName, atMostOnce []wire.Path) {
 
 func assumptionsOfQueues(log *history.Log) (all []history.Warning) {
 	items, atMostOnce := itemNames(log)
-	unused := slices.IndexFunc(atMostOnce, func(queue wire.Path) bool {
+	unused := slices.IndexFunc(atMostOnce, func(queue string) bool {
 		return !slices.ContainsFunc(items, func(it *itemName) bool { return it.queue == queue })
 	})
 	for _, it := range items {
@@ -89,8 +88,8 @@ func assumptionsOfQueues(log *history.Log) (all []history.Warning) {
 }
 
 // sameQueue reports whether two names differ only in their case, or in the directories before them.
-func sameQueue(a, b wire.Path) bool {
-	return strings.EqualFold(path.Base(string(a)), path.Base(string(b)))
+func sameQueue(a, b string) bool {
+	return strings.EqualFold(path.Base(a), path.Base(b))
 }
 
 func (it *itemName) reused(log *history.Log, consequence string) history.Warning {
