@@ -40,11 +40,18 @@ type instance struct {
 	reconnected chan struct{} // closed and replaced at each new connection
 }
 
-func connect(c Config) (*instance, error) {
+// connect returns nil if ctx ends first. The library looks up the servers' names at once, and fails if DNS is away.
+func connect(ctx context.Context, c Config) *instance {
 	in := &instance{Config: c, reconnected: make(chan struct{})}
-	conn, _, err := zk.Connect(c.Servers, c.SessionTimeout, zk.WithDialer(c.Dial), zk.WithLogger(c.Log), zk.WithEventCallback(in.onEvent))
-	in.conn = conn
-	return in, err
+	for ; ctx.Err() == nil; time.Sleep(c.RetryPause) {
+		conn, _, err := zk.Connect(c.Servers, c.SessionTimeout, zk.WithDialer(c.Dial), zk.WithLogger(c.Log), zk.WithEventCallback(in.onEvent))
+		if err == nil {
+			in.conn = conn
+			return in
+		}
+		c.Log.Printf("will retry: %v", err)
+	}
+	return nil
 }
 
 func (in *instance) onEvent(e zk.Event) {

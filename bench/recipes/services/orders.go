@@ -49,9 +49,9 @@ type clerk struct {
 //	POST /orders/{id}          places an order for one item
 //	POST /orders/{id}/cancel   cancels it, unless it is paid
 func RunOrders(ctx context.Context, c Config, shop Shop) error {
-	in, err := connect(c)
-	if err != nil {
-		return err
+	in := connect(ctx, c)
+	if in == nil {
+		return c.Listener.Close()
 	}
 	k := &clerk{instance: in, shop: shop, handled: map[string]bool{}}
 	api := http.NewServeMux()

@@ -38,9 +38,9 @@ type member struct {
 //	POST /shards/{shard}   appends to a shard of this member
 //	POST /size/{n}         raises the number of shards
 func RunShards(ctx context.Context, c Config, shards int) error {
-	in, err := connect(c)
-	if err != nil {
-		return err
+	in := connect(ctx, c)
+	if in == nil {
+		return c.Listener.Close()
 	}
 	m := &member{instance: in}
 	api := http.NewServeMux()

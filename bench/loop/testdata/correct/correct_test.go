@@ -11,11 +11,11 @@ import (
 )
 
 func connect(p *zootest.Process, session time.Duration) *zk.Conn {
-	conn, _, err := zk.Connect(p.Servers(), session, zk.WithDialer(p.Dial), zk.WithLogger(p))
-	if err != nil {
-		panic(err)
+	for ; ; time.Sleep(300 * time.Millisecond) { // a lookup can fail
+		if conn, _, err := zk.Connect(p.Servers(), session, zk.WithDialer(p.Dial), zk.WithLogger(p)); err == nil {
+			return conn
+		}
 	}
-	return conn
 }
 
 // create tries for a time, and returns the last error.
