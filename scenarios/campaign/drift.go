@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
+	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 
 // A saved plan passes once its bug is fixed. It also passes once a change of the program, such as a longer timeout, has
@@ -34,8 +35,23 @@ func (g *regression) hasDrifted(replay *outcome.Outcome, lost []string) bool {
 	return len(lost) > 0 && replay.Calls > 0 && g.record != nil && !g.edited
 }
 
+// precondition returns the one that this very plan is known to have reached, or "".
+func (g *regression) precondition() string {
+	if g.record == nil || g.edited || !g.record.reached {
+		return ""
+	}
+	return card.Threat(g.record.Finding.Rule)
+}
+
+// missesPrecondition is false if the program has avoided it, which is a fix.
 func (g *regression) missesPrecondition(o *outcome.Outcome) bool {
-	return g.record != nil && !g.edited && g.record.reached && !reached(o, card.Threat(g.record.Finding.Rule))
+	p := g.precondition()
+	return p != "" && !reached(o, p) && !avoids(o.History, p)
+}
+
+// evidenceOfDrift is what a run must keep for missesPrecondition, even if it passes.
+func (g *regression) evidenceOfDrift() trial.Evidence {
+	return trial.History.If(avoidances[g.precondition()] != nil)
 }
 
 func unfiredIn(o *outcome.Outcome) (clauses []string) {

@@ -72,6 +72,7 @@ func newRegression(p *scenarios.Plan, record *Record, stored *neighbors.Stored, 
 func (g *regression) on(runner *lab.Runner, exact trial.Trial) *regression {
 	exact.Purpose, exact.Of.Name, exact.Accepted = trial.Saved, cmp.Or(exact.Of.Name, g.plan.Scenario), g.Accepted
 	exact.Fresh = exact.Fresh || g.plan.Root == nil // only a plan with a root can start from a snapshot
+	exact.Keep |= g.evidenceOfDrift()
 	g.runner, g.shown = runner, exact
 	return g
 }

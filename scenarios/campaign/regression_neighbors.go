@@ -35,7 +35,7 @@ func (g *regression) search(c *checked, lost []string) (set *neighbors.Set, err 
 	}
 	seen := &asides{byKey: map[string]history.Warning{}}
 	run := func(p *scenarios.Plan) (neighbors.Trial, error) {
-		t := g.shown.Of.Trial(trial.Neighbor, p, trial.HistoryOfFailure)
+		t := g.shown.Of.Trial(trial.Neighbor, p, trial.HistoryOfFailure|g.evidenceOfDrift())
 		t.Accepted = g.Accepted // the name of an accepted defect may hide a failure
 		tried, out, err := g.try(t)
 		switch {

@@ -218,6 +218,7 @@ var checkingArrows = []Arrow{
 	{"scenarios/campaign", to("scenarios/internal/clues internal/effort"), "guides shrinking, and limits it"},
 	{"zootest", to("internal/histories/opname"), "notices that every call fails"},
 	{"internal/neighbors", to("scenarios sim/fault clock internal/effort reports"), "varies the faults of a plan, and bounds a rate"},
+	{"scenarios/campaign", to("internal/histories/held"), "tells a fix that avoids a precondition from a plan that has drifted"},
 	{"scenarios/campaign", to("internal/neighbors"), "runs the neighbors of a saved plan"},
 	{"internal/regression", to("scenarios scenarios/campaign scenarios/worker internal/neighbors internal/verdict internal/lib/private internal/lib/ownfiles"), "runs and keeps plans, and hunts"},
 	{"internal/regression", to("history history/outcome sim/fault checkers/programs internal/histories/declared internal/histories/opname"), "explains runs that test nothing"},
