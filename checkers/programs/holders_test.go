@@ -1,6 +1,7 @@
 package programs_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -113,5 +114,21 @@ func TestAStandbyThatDeclaresAViewCompetes(t *testing.T) {
 			contended += c.Threats[declared.Contended]
 		}
 		require.Equal(t, want, contended, request)
+	}
+}
+
+func TestALeaseIsAdvisedOnlyForAHoldThatMayRestOnOne(t *testing.T) {
+	for election, advised := range map[wire.Path]bool{"/lock": false, "/in/redis": true} {
+		s := begin()
+		s.change(lockNode(1), 1, "")
+		s.change(lockNode(2), 2, "")
+		s.tell(1, history.DeclaredLeader, election, nil)
+		s.at(time.Second).tell(2, history.DeclaredLeader, election, nil)
+		s.tell(1, history.DeclaredNotLeader, election, nil)
+		s.fact(history.Fact{Kind: history.Started, Server: 4, Client: history.ServerAsClient(4)}) // the test has a server of its own
+		s.stop()
+		f := s.onlyFinding(t)
+		require.Equal(t, "one-holder: overlap without a lease", f.Signature)
+		require.Equal(t, advised, strings.Contains(f.Message, "record its lease"), f.Message)
 	}
 }

@@ -12,8 +12,9 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
-// compareSessions says so if a finding needs a longer session than earlier releases granted, because its test may have passed
-// with those. Limits that the test has set are no news to it, and an ensemble beside other servers has always granted more.
+// compareSessions says so if a plan fails only with a longer session than earlier releases granted, because its test may have passed
+// with those. One run says nothing about other plans, nor about sessions if a fault no longer fires in it.
+// Limits that the test has set are no news to it, and an ensemble beside other servers has always granted more.
 func (f *Found) compareSessions(r *lab.Runner) {
 	const former = resolved.FormerSessionLimit
 	granted, k := longestGranted(f.Outcome.History), f.Plan.Knobs
@@ -27,8 +28,12 @@ func (f *Found) compareSessions(r *lab.Runner) {
 	if out == nil || out.Verdict == outcome.Unknown || slices.ContainsFunc(out.Findings(), sameRule) {
 		return
 	}
-	note := fmt.Sprintf("This finding goes away if the servers grant sessions of at most %[1]v, as earlier releases of zoobreak did. Here they granted %[2]v, "+
-		"as a stock server does. If yours have maxSessionTimeout=%[3]d, set --max-session %[1]v, or the test's option or knob of that name.",
+	if len(unfiredIn(out)) > len(unfiredIn(f.Outcome)) {
+		return
+	}
+	note := fmt.Sprintf("The servers granted sessions of %[2]v, as a stock server does. With at most %[1]v, as in earlier releases of zoobreak, "+
+		"this plan does not show the finding, but another may. Only if yours have maxSessionTimeout=%[3]d, hunt again with --max-session %[1]v, "+
+		"or the test's option or knob of that name.",
 		former, granted, former.Milliseconds())
 	if !slices.Contains(f.Notes, note) {
 		f.Notes = append([]string{note}, f.Notes...)

@@ -49,6 +49,6 @@ func TestAReportSaysIfItsFindingNeedsALongSession(t *testing.T) {
 		f, err := campaign.Triage(newPool(t, 1), s, s.Draw(1), "within: gone", 0, 1)
 		require.NoError(t, err)
 		require.Equal(t, 1, f.Reproduced)
-		require.Equal(t, needs, strings.Contains(strings.Join(f.Notes, " "), "--max-session 10s"), limit)
+		require.Equal(t, needs, strings.Contains(strings.Join(f.Notes, " "), "this plan does not show the finding, but another may"), limit)
 	}
 }

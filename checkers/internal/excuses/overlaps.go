@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // OfOverlap returns the verdict on an overlap, with its whole shape, and the earlier hold that it is about. A semaphore has
@@ -95,6 +96,9 @@ func atRiskFrom(x *held.Index, kind Kind, h *held.Hold) uint64 {
 func Unexplained(x *held.Index, kind Kind, a, b *held.Hold) Excuse {
 	e := Excuse{Result: Bug}
 	e.Shape, e.How = Unexcused(x, a.Client, b.Client)
+	if e.Shape == withoutLease && restsOnSession(x, a) {
+		e.How = "" // a declared lease would change nothing
+	}
 	if isOrdered(a, b) && b.Token < a.Token {
 		if kind != LostUpdate && ifDeposed(x, kind, a, b).Result != Bug { // only the tokens stand against an excuse
 			e.How = fmt.Sprintf(", with the token %d, which is lower than its predecessor's %d; so fencing would accept the deposed holder, "+
@@ -115,6 +119,11 @@ func Unexplained(x *held.Index, kind Kind, a, b *held.Hold) Excuse {
 		}
 	}
 	return e
+}
+
+// restsOnSession reports whether a hold is named after a node of ZooKeeper that its holder owns, whatever other servers the run has.
+func restsOnSession(x *held.Index, h *held.Hold) bool {
+	return x.ZooKeeper && h.Node() != nil && held.Within(h.Node().Path, wire.Path(h.Name))
 }
 
 // Unexcused returns the ends of the signature and of the message for two clients that nothing excuses.

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -25,7 +26,23 @@ func (f Fault) String() string {
 	if f.Late {
 		return fmt.Sprintf("at a fault that began late, at %s", f.On.At)
 	}
-	return fmt.Sprintf("in an outage of %s", f.On.Fault.For)
+	return "in " + f.extent()
+}
+
+// length is the observed one. A fault may end before its time, as at a rival's takeover.
+func (f Fault) length() clock.Span {
+	if f.Off == nil {
+		return f.On.Fault.For
+	}
+	return clock.Span(f.End().Sub(f.On.At).Round(time.Millisecond))
+}
+
+// extent returns "an outage of 1m20s".
+func (f Fault) extent() string {
+	if f.On.Fault.Is("pause") {
+		return fmt.Sprintf("a pause of %s", f.length())
+	}
+	return fmt.Sprintf("an outage of %s", f.length())
 }
 
 // proof says how well the history shows that a finding follows from giving up.
@@ -136,21 +153,22 @@ func (j *judge) noteLongOutage(out *outcome.Outcome) {
 	for _, c := range out.Checks {
 		for i := range c.Findings {
 			finding := &c.Findings[i]
-			last, longest := j.citedBy(*finding).latest, clock.Span(0)
-			for _, f := range j.run.Faults {
-				if !f.Late && min(f.End(), last).Sub(f.On.At) > usualOutage {
-					longest = max(longest, f.On.Fault.For)
-				}
+			last := j.citedBy(*finding).latest
+			long := slices.DeleteFunc(slices.Clone(j.run.Faults), func(f Fault) bool {
+				return f.Late || min(f.End(), last).Sub(f.On.At) <= usualOutage
+			})
+			if len(long) == 0 {
+				continue
 			}
-			if note := fmt.Sprintf(outageNote, longest); longest > 0 { // the finding of a Go test's own assertion has it from its first check
-				finding.Detail = strings.TrimSuffix(finding.Detail, note) + note
-			}
+			longest := slices.MaxFunc(long, func(a, b Fault) int { return cmp.Compare(a.length(), b.length()) })
+			note := fmt.Sprintf(outageNote, longest.extent())
+			finding.Detail = strings.TrimSuffix(finding.Detail, note) + note // that of a Go test's own assertion has it from its first check
 		}
 	}
 }
 
-const outageNote = `This run has an outage of %s. If the program need not survive one so long, state the longest that it must:
---longest-outage 30s, longest_outage under faults in a scenario file or in pytest's marker, zootest.LongestOutage, or longestOutage in JUnit.
+const outageNote = `This run has %s. If the program need not survive one so long, state the longest that it must:
+--longest-outage, longest_outage under faults in a scenario file or in pytest's marker, zootest.LongestOutage, or longestOutage in JUnit.
 A saved plan keeps its outage, so delete that too.
 `
 

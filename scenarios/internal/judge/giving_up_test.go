@@ -203,3 +203,14 @@ func TestADeclaredAssertionMayReportTheErrorThatComesWithTheReconnect(t *testing
 	require.Equal(t, "unclear", verdict(newStory().loses().reconnects(1)))
 	require.Equal(t, "finding", verdict(newStory().loses().works()))
 }
+
+func TestAFindingGivesTheObservedLengthOfItsOutage(t *testing.T) {
+	for end, want := range map[int]string{65: "an outage of 1m0s.", 45: "an outage of 40s.", 10: ""} {
+		s := newStory()
+		s.at(end).fact(history.Fact{Kind: history.FaultOff, Fault: cut})
+		s.at(66).sends(1, history.Handshake, "", history.OK).sends(1, "setData", "/a", history.OK)
+		detail := s.judged(s.crashes("NameError: x")).Findings()[0].Detail
+		require.Contains(t, detail, want)
+		require.Equal(t, want == "", detail == "", detail)
+	}
+}
