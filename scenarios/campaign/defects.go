@@ -1,6 +1,8 @@
 package campaign
 
 import (
+	"fmt"
+
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
@@ -23,14 +25,24 @@ func (f *Found) confirmDefect() {
 	}
 }
 
-// changesBlame reports whether a candidate shows a library's defect in place of the user's bug, or the reverse.
+// changesBlame reports whether a candidate shows a library's defect in place of the user's bug, or the reverse. A large plan may hide
+// the defect that a smaller one shows, so the report names that.
 func (s *shrinking) changesBlame(t trial.Trial, out *outcome.Outcome) bool {
 	first, known := s.originalRun().Find(s.signature)
 	now, _ := out.Find(s.signature)
 	if known && first.Defect == "" && now.Defect != "" {
 		if confirmed, err := s.runner.ConfirmDefects(t, out, []string{now.Defect}); err == nil {
 			now, _ = confirmed.Find(s.signature)
+			s.found.suspectDefect(now.Defect)
 		}
 	}
 	return known && now.Defect != first.Defect
+}
+
+// suspectDefect notes the defect that explains the same signature in a smaller plan. It is no name, so it cannot be accepted.
+func (f *Found) suspectDefect(name string) {
+	if d, known := defects.Find(name); known {
+		f.noteOnce(fmt.Sprintf("A smaller plan fails in the same way because of %s, a known defect of %s. It may be the cause here too, "+
+			"but this run does not prove that.", d.Name, d.Title))
+	}
 }

@@ -53,25 +53,3 @@ func endsAcquire(op *history.Op, n *held.Node) bool {
 	}
 	return held.IsListing(op) && op.Path == n.Dir() || held.IsRead(op) && op.Path == n.Path
 }
-
-// latchReset recognizes a leader that deleted its node as soon as the create of another was answered, after a reconnect.
-func latchReset(s *symptom) *history.Op {
-	h := s.deposed()
-	if h == nil || !matches(curatorLatch, h.Node().Path) {
-		return nil
-	}
-	n := h.Node()
-	deletion := s.deleteOf(n)
-	if deletion == nil || len(s.Sessions(n.Client)) == 1 && len(s.Session(n.Session).Handshakes) == 1 {
-		return nil
-	}
-	// A second latch that the program starts while it leads has its create after the grant.
-	resets := slices.ContainsFunc(s.Requests(n.Client, 0, h.From), func(op *history.Op) bool {
-		isOther := held.IsCreate(op) && matches(curatorLatch, op.Path) && !sharesID(curatorLatch, n.Path, op.Path)
-		return isOther && directoryOf(op) == n.Dir() && op.Return > n.Created && op.Return < deletion.Call
-	})
-	if !resets {
-		return nil
-	}
-	return deletion
-}
