@@ -109,7 +109,9 @@ func TestDeclarationsAreCheckedAgainstTheServers(t *testing.T) {
 			return slices.DeleteFunc(found, func(s string) bool { return s == "leader-notified: it is partitioned" })
 		}
 		require.Empty(t, run(always), signature)
-		require.Equal(t, []string{signature}, run(untilExpiry))
+		found := run(untilExpiry)
+		require.Len(t, found, 1, signature)
+		require.True(t, outcome.Matches(signature, "", found[0]), found[0])
 	}
 }
 

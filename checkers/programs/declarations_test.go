@@ -93,7 +93,22 @@ func TestViewOfChildren(t *testing.T) {
 	require.True(t, programs.DeclarationsHold(&s.log))
 	s.change("/c/b", 0)
 	s.heal().settle()
-	s.finds(t, "view-converges: stale children")
+	s.finds(t, "view-converges: stale children; an extra child")
+}
+
+func TestAViewThatLacksAChildDiffersFromOneWithAnExtraChild(t *testing.T) {
+	for want, shown := range map[string][]string{"a missing child": {"a"}, "an extra child": {"a", "gone"}} {
+		s := begin()
+		s.change("/c/a", 0, "")
+		s.change("/c/b", 0, "")
+		s.change("/c/gone", 0, "")
+		s.viewChildren(shown...)
+		s.change("/c/gone", 0)
+		s.heal().settle()
+		const released = "view-converges: stale children"
+		s.finds(t, released+"; "+want)
+		require.True(t, outcome.Matches(released, programs.ViewConverges, released+"; "+want))
+	}
 }
 
 func TestViewExisted(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -84,7 +85,7 @@ func checkChildren(names hostNamer, view *history.Fact, t *tree) *mismatch {
 	if slices.Equal(shown, there) {
 		return nil
 	}
-	m := &mismatch{rule: ViewConverges, shape: "stale children", text: fmt.Sprintf("%s still sees the children %v, but they are %v", who(names, view.Client), shown, there)}
+	m := &mismatch{rule: ViewConverges, shape: staleChildren(shown, there), text: fmt.Sprintf("%s still sees the children %v, but they are %v", who(names, view.Client), shown, there)}
 	wrong := func(f *history.Fact) bool {
 		return f.Guest.Event != wire.NodeDataChanged && slices.Contains(shown, f.Path) != slices.Contains(there, f.Path)
 	}
@@ -92,6 +93,17 @@ func checkChildren(names hostNamer, view *history.Fact, t *tree) *mismatch {
 		m.evidence = []uint64{change.Seq}
 	}
 	return m
+}
+
+// staleChildren returns the shape of a wrong list of children. A program learns of removals and of additions in different places.
+// A list that is wrong in both ways gets no third shape, or a single lost watch would have three.
+func staleChildren(shown, there []wire.Path) string {
+	const family = "stale children" + outcome.Finer
+	isGone := func(child wire.Path) bool { return !slices.Contains(there, child) }
+	if slices.ContainsFunc(shown, isGone) || len(shown) > len(there) { // a child may also be listed twice
+		return family + "an extra child"
+	}
+	return family + "a missing child"
 }
 
 // checkExisted checks each child by itself: a cache that is updated node by node shows sets of children that never existed together.
