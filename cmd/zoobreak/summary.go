@@ -309,9 +309,14 @@ func printFindings(w io.Writer, groups ...group) {
 		if g.title != "" {
 			printable.Fprintf(t, "\t\t\t\t\t\t\n%s:\t\t\t\t\t\t\n", g.title) // cells, or the columns below would have widths of their own
 		}
-		for _, f := range g.found {
+		for _, l := range regression.ListByCause(g.found) {
+			f := g.found[l.Index]
+			title := cmp.Or(f.Finding.Defect, fmt.Sprintf("%.60s", f.Finding.Headline), correct.Title(f.Finding.Rule), f.Finding.Rule)
+			if l.First != l.Index {
+				title = "  after the same faults"
+			}
 			printable.Fprintf(t, "%s\t%s\t%s\t%d\t%s, %s\t%d of %d\t%s\n",
-				cmp.Or(f.Finding.Defect, fmt.Sprintf("%.60s", f.Finding.Headline), correct.Title(f.Finding.Rule), f.Finding.Rule), f.Finding.Signature, f.Finding.Class, g.failing[f.Finding.Signature], count(f.Size.Faults, "fault"), count(f.Size.Ops, "operation"), f.Reproduced, f.Of, f.Dir)
+				title, f.Finding.Signature, f.Finding.Class, g.failing[f.Finding.Signature], count(f.Size.Faults, "fault"), count(f.Size.Ops, "operation"), f.Reproduced, f.Of, f.Dir)
 		}
 	}
 	t.Flush()

@@ -120,7 +120,7 @@ func (r *Result) planShows(f campaign.Found) bool {
 func (r *Result) keepFindings(ctx context.Context, found []campaign.Found) {
 	found = slices.DeleteFunc(found, r.tolerates)
 	slices.SortStableFunc(found, func(a, b campaign.Found) int { return r.rank(a) - r.rank(b) })
-	for i, f := range found {
+	for i, f := range withCrashesTogether(found) {
 		x, signature := Finding{Found: f}, f.Finding.Signature
 		switch {
 		case i > 0 && !r.KeepGoing || r.planShows(f):
