@@ -75,7 +75,7 @@ func (t timeline) firstCalls(a *recorded.Annotations) []recorded.Line {
 		if e.Contradiction {
 			broken = calls
 		}
-		isBystander := t.blames && culprit.Process != 0 && e.Actor != actor.Process(culprit.Process)
+		isBystander := e.blameless || t.blames && culprit.Process != 0 && e.Actor != actor.Process(culprit.Process)
 		if len(calls) > 0 && e.rank <= best && !isBystander {
 			latest, best = calls, max(e.rank, indirect)
 		}

@@ -53,6 +53,9 @@ func reasonText(log *history.Log, l cause.Lead) string {
 		return fmt.Sprintf("Its thread has waited in %s since %s. In other processes that thread waits elsewhere.", name(l.Wait.In), l.Wait.From)
 	case l.Request != nil && l.Request.Kind == history.Note:
 		return fmt.Sprintf("That thread has sent no request since it logged a failure at %s.", l.Request.CallAt)
+	case l.Sign == cause.NodeLost && l.Request.Session != l.Session.ID:
+		return fmt.Sprintf("In a new session, its %s found the old session's node. That then expired, and it has created no other in its place.",
+			requestName(log, l.Request))
 	case l.Event != nil:
 		return fmt.Sprintf("The watch of its %s fired at %s. It has not read that again.", requestName(log, l.Request), l.Event.At)
 	}

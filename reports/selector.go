@@ -15,7 +15,7 @@ type rank int
 const (
 	proof      rank = iota // the evidence and its cause
 	chiefFault             // only withShares gives this rank
-	stuck                  // what the leads of a stall are about, and the stacks of a real process that hangs
+	stuck                  // what the leads of a stall are about, turning points, and the stacks of a real process that hangs
 	decisive               // a lost reply, session or connection, and the calls that led to the violation
 	direct                 // one step away from those
 	indirect               // two steps

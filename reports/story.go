@@ -199,7 +199,7 @@ func (n *narrator) offers(f Finding) []event {
 		events = n.withTraffic(events)
 	}
 	events = n.withUnprintedCrash(events, f)
-	return n.markLoss(n.withDataFaultsFirst(merged(events)), f)
+	return n.markLoss(n.withDataFaultsFirst(merged(events, n.turningPoints(events))), f)
 }
 
 // event is a step that a source offers.
@@ -209,13 +209,14 @@ type event struct {
 	offered  int // its place among the offers, which orders the events of one position and instant
 	standing int // its place in the order of ranks
 
-	pos      uint64        // in the order of recorded events
-	lastPos  uint64        // of the last repeat that it stands for, if any
-	between  bool          // it has no position of its own, and follows the event at pos
-	endsAt   clock.Instant // of a fault that begins here, unless the text says so
-	overdue  bool          // it only says that the failure has lasted
-	expiry   bool          // the servers end a session
-	diskLoss bool
+	pos       uint64        // in the order of recorded events
+	lastPos   uint64        // of the last repeat that it stands for, if any
+	between   bool          // it has no position of its own, and follows the event at pos
+	endsAt    clock.Instant // of a fault that begins here, unless the text says so
+	overdue   bool          // it only says that the failure has lasted
+	expiry    bool          // the servers end a session
+	diskLoss  bool
+	blameless bool // it only completes the story, and its line is not the one to look at
 
 	// What it tells, if that is no fact.
 	op    *history.Op

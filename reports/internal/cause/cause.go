@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // Violation is what is to be explained.
@@ -76,6 +77,8 @@ type Cause struct {
 	Unconnected *history.Fact
 	// Items are the ids of the items and deadlines that the evidence names, and Nodes the paths that it is about.
 	Items, Nodes []string
+	// Finds has, by expired session, the request by which its client found one of those nodes from another session.
+	Finds map[wire.SessionID]*history.Op
 }
 
 // Culprit returns the first lead, or the zero value.
@@ -152,6 +155,7 @@ func Choose(x *held.Index, v Violation) Cause {
 	c.linkCommits()
 	c.linkLateCommits()
 	found := Cause{Processes: c.processes(), Leads: c.leads, Candidates: candidates, Unconnected: unconnected, Steps: c.steps, Items: c.tree.items}
+	found.Finds = c.findsOfOldNodes()
 	for _, p := range c.tree.nodes {
 		found.Nodes = append(found.Nodes, string(p))
 	}

@@ -1,6 +1,7 @@
 package cause
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -127,10 +128,11 @@ func (c *chooser) lostNodes(process int) (all []Lead) {
 // lastRequestOn returns the request that created a node. If its owner has since deleted it, or found it from another session, it
 // returns that request.
 func (c *chooser) lastRequestOn(n *held.Node) *history.Op {
-	later := held.Last(c.sent[n.Client], func(op *history.Op) bool {
-		findsIt := op.Session != n.Session && op.Call < n.Deleted && held.IsAnswered(op)
-		return op.Path == n.Path && op.Call > n.Created && (findsIt || op.Name == wire.OpDelete.String() && n.Removal == held.ByRequest)
-	})
+	later := c.findOf(n)
+	if n.Removal == held.ByRequest {
+		deletes := func(op *history.Op) bool { return op.Path == n.Path && op.Call > n.Created && held.IsDelete(op) }
+		later = cmp.Or(held.Last(c.sent[n.Client], deletes), later)
+	}
 	if i := slices.IndexFunc(c.tree.changes, func(x change) bool { return x.creates(n) }); later == nil && i >= 0 {
 		return c.tree.requestOf(c.tree.changes[i].in)
 	}
