@@ -19,6 +19,7 @@ type Rules struct {
 	AllSyncsCommitNames bool // on ext4 each kind of sync commits the journal, exactly up to the last change of its own file
 	OrderedAppends      bool // on ext4 appended data is durable before the size that covers it
 	ZerosAnywhere       bool // any sector that a real process has appended may be left as zeros, without a commit of the journal
+	DatedCachedJars     bool // a jar in the cache of a build tool shows the time of its download
 	UniformCheckout     bool // every project has the same name and PATH, and all its files have the same time and mode
 
 	// Processes and time.
@@ -30,6 +31,7 @@ type Rules struct {
 	NoClockJitter          bool // each reading of a clock takes the same time
 	RealProcessorCounters  bool // rdtsc and rdrand are not replaced
 	SpinnersKeepRunning    bool // a thread that spins or yields in a loop is never parked
+	GuestPollsTakeNoTime   bool // no virtual time passes for a Go guest that keeps reading the clock
 	LoadingCountsAsPolling bool // a host that loads many real files rests as one that polls does
 	LeakSanitizerRuns      bool // LSAN_OPTIONS is not set
 	NoResourceLimits       bool // a run has no budget of memory, threads and disk space
@@ -52,6 +54,7 @@ type Rules struct {
 	UnrelocatedArchives bool // Java 17 to 20 crashes when it links an archived class with subroutines
 	UnrehearsedJVMs     bool // the JVM of a JUnit test compiles nothing ahead of the snapshot
 	RehearsedSelectors  bool // that JVM opens a selector before the test can configure the network, unless its class path names such a setting
+	WholeSpringArchives bool // the archive of a module has all classes of Spring Boot and of the libraries that come with it
 	SmallModuleArchives bool // a JUnit test whose jars have over 6,000 classes has an archive of its own
 	ArchivePerTest      bool // each JUnit test has the class-data archive of a training run of its own
 	EditsKeepPath       bool // a plan shows its saved PATH even after an edit, and so shares no start-up with the seeds

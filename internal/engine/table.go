@@ -29,6 +29,7 @@ func For(engine int) Rules {
 		OrderedAppends:      until(6),
 		ZerosAnywhere:       until(7),
 		UniformCheckout:     until(8),
+		DatedCachedJars:     until(12),
 
 		FewerCalls:             until(5),
 		NoTerminals:            until(5),
@@ -38,6 +39,7 @@ func For(engine int) Rules {
 		NoClockJitter:          until(5),
 		RealProcessorCounters:  until(5),
 		SpinnersKeepRunning:    until(5),
+		GuestPollsTakeNoTime:   until(12),
 		LoadingCountsAsPolling: until(5),
 		LeakSanitizerRuns:      until(5),
 		NoResourceLimits:       until(5),
@@ -62,6 +64,7 @@ func For(engine int) Rules {
 		RehearsedSelectors:    until(12),
 		ThrowingTasksFail:     until(12),
 		TestSetsByName:        until(12),
+		WholeSpringArchives:   until(12),
 		SmallModuleArchives:   until(11),
 		ArchivePerTest:        until(10),
 		EditsKeepPath:         until(10),
