@@ -70,6 +70,8 @@ type host struct {
 	spare                          []byte
 	stubs                          *hotspot.Stubs // nil unless a process is read for its call sites
 
+	dumpedJars map[string]syscall.Stat_t // by path; nil unless it dumps an archive
+
 	booting         bool // it is in a fixed boot
 	running, paused bool
 	stopping        bool  // it has been sent SIGTERM
@@ -121,6 +123,7 @@ func startHost(g *Guest, p *program.Program) (*host, error) {
 	h.joinBudget()
 	if p.IsDump {
 		h.group.SetPatience(dumpPatience)
+		h.dumpedJars = map[string]syscall.Stat_t{}
 	}
 	h.launch(launcher, first)
 	h.changed()

@@ -163,3 +163,25 @@ func (h *host) restAfterCollecting(ran *thread) {
 		}
 	}
 }
+
+// statOfJar answers the JVM that dumps an archive from memory. For each class it compares the jar with all earlier ones of the
+// class path, which makes up most of its system calls. It changes no jar.
+func (t *thread) statOfJar(a pathArg) (st syscall.Stat_t, isJar bool) {
+	h := t.host
+	name, _ := t.String(t.Args[a.index]) // the ordinary path reports a bad address
+	if !strings.HasPrefix(name, "/") || !strings.HasSuffix(name, ".jar") {
+		return st, false
+	}
+	if st, isJar = h.dumpedJars[name]; isJar {
+		return st, true
+	}
+	at, errno := t.locateArg(a, true)
+	if errno == 0 {
+		st, errno = t.statAt(at, true)
+	}
+	if errno != 0 {
+		return st, false
+	}
+	h.dumpedJars[name] = t.withOwner(st)
+	return h.dumpedJars[name], true
+}

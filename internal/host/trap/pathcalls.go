@@ -107,6 +107,12 @@ func (t *thread) namesDescriptor(flags int) bool {
 }
 
 func (t *thread) statPath(a pathArg, to uint64, follow bool) result {
+	if follow && t.host.program.IsDump {
+		if st, isJar := t.statOfJar(a); isJar {
+			t.cost = realLookup
+			return store(t, to, st)
+		}
+	}
 	return t.inspect(a, follow, func(at location) result { return t.storeStat(at, to, follow) })
 }
 

@@ -41,7 +41,19 @@ func (v *View) Show(name, file string, real Attributes) Attributes {
 		return Attributes{real.Mode, FixedTime}
 	}
 	f := v.see(name, file, real)
+	if !v.datesCachedJars && isCachedJar(name) {
+		return Attributes{f.mode, FixedTime}
+	}
 	return Attributes{f.mode, v.Shifted(time.Unix(0, f.modified))}
+}
+
+// jarCaches are where Maven, Gradle, Ivy and Coursier keep the jars that they download.
+var jarCaches = []string{"/.m2/repository/", "/caches/modules-2/", "/.ivy2/cache/", "/coursier/v1/"}
+
+// isCachedJar reports whether the time of a file only says when this machine has fetched it. A class-data archive records the
+// times of its jars, so each machine that has saved a plan would otherwise need an archive of its own.
+func isCachedJar(name string) bool {
+	return path.Ext(name) == ".jar" && slices.ContainsFunc(jarCaches, func(dir string) bool { return strings.Contains(name, dir) })
 }
 
 // machineDirs have files that no build reads or writes, and that differ between any two machines.
@@ -140,7 +152,7 @@ func (v *View) Identify(file string, info fs.FileInfo) string {
 	name := v.Simulated(file)
 	switch {
 	case Within(name, "/usr"): // a package's files change with their times
-		return v.Era() + "\n"
+		return fmt.Sprintln(info.ModTime().UnixNano(), v.Era())
 	case v.uniform:
 		return fmt.Sprintln(v.summarize(file).sum)
 	}

@@ -42,6 +42,8 @@ type Config struct {
 	Uniform bool
 	// IgnoresChecksums makes IsSealed false for every file, as it was in engine 9.
 	IgnoresChecksums bool
+	// DatesCachedJars shows when a build tool has downloaded each jar, as engine 12 did.
+	DatesCachedJars bool
 }
 
 // View maps the paths of simulated hosts to real ones, and back. A nil View maps each path to itself.
@@ -53,7 +55,7 @@ type View struct {
 	// project is among them only if it belongs to the project, because /opt/jdk does not move with /opt/project.
 	moved []mapping
 
-	uniform bool
+	uniform, datesCachedJars bool
 	// project is its simulated path, and outermost the first directory of that below Root.
 	project, outermost string
 	checkout
@@ -80,6 +82,7 @@ type mapping struct {
 func New(c Config) *View {
 	v := &View{uniform: c.Uniform, commands: map[string][]string{}, libraries: map[string]Attributes{}}
 	v.ignoresChecksums, v.sealed = c.IgnoresChecksums, map[string]bool{}
+	v.datesCachedJars = c.DatesCachedJars
 	project, _ := filepath.Abs(c.Project) // without a current directory no program starts
 	if !path.IsAbs(c.Home) {
 		c.Home = ""

@@ -53,6 +53,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/histories/properties/stack", "reads the Go stack of a panic"},
 	{"internal/lib/gojson", "reaches unexported fields through pointers"},
 	{"internal/host/stagger", "sleeps on the goroutine of a guest"},
+	{"internal/lib/filelock", "waits for other processes"},
 	{"internal/lib/lifeline", "starts processes, and passes signals on"},
 	{"internal/lib/memlimit", "reads the limits of this process, and starts another"},
 	{"internal/lib/secret", "reads the environment, and looks for real files"},

@@ -55,10 +55,11 @@ type ArchiveMaker struct {
 func PrepareArchives(roles []resolved.Role, v *view.View, rules engine.Rules, maker ArchiveMaker) Archives {
 	a := Archives{ofHosts: map[string]*program.Archives{}, ofImages: map[string]*program.ImageArchive{}, former: map[string]*program.Archive{}}
 	a.ofModules = map[string]*program.Archives{}
+	moduleRules := program.ModuleRules{OnlySmall: rules.SmallModuleArchives, WholeSpring: rules.WholeSpringArchives}
 	complete := true
 	for _, r := range roles {
 		p, _ := programOf(r, place{instance: 1}, "", v) // JavaRoles has checked it
-		if rules.ArchivePerTest || !a.addModule(r.Name, program.ModuleArchives(p, rules.SmallModuleArchives), maker) {
+		if rules.ArchivePerTest || !a.addModule(r.Name, program.ModuleArchives(p, moduleRules), maker) {
 			complete = a.add(r.Name, p, maker.Training, rules) && complete
 		}
 		if archives := cmp.Or(a.ofModules[r.Name], a.ofHosts[r.Name]); archives != nil {

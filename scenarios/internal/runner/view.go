@@ -19,6 +19,7 @@ func NewView(roles []resolved.Role, system *deploy.System, rules engine.Rules, c
 		return nil
 	}
 	c.Uniform, c.IgnoresChecksums = rules.UniformCheckout, rules.ChecksumsIgnored
+	c.DatesCachedJars = rules.DatedCachedJars
 	if system != nil {
 		c.Project, c.Relative = system.Dir, system.RelativePaths
 		return view.New(c)

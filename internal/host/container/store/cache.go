@@ -16,6 +16,7 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
+	"github.com/zoobreak/zoobreak/internal/lib/filelock"
 )
 
 // descriptionFile has the container.Image, in its directory.
@@ -55,7 +56,7 @@ func (s Store) add(image v1.Image, activity string) (*container.Image, error) {
 	}
 	m, sum := describe(config.Config), fmt.Sprintf("%x", sha256.Sum256(raw))
 	m.Digest, m.Dir = "sha256:"+sum, filepath.Join(s.Dir, sum)
-	unlock, err := lock(m.Dir + ".lock")
+	unlock, err := filelock.Lock(m.Dir + ".lock")
 	if err != nil {
 		return nil, err
 	}

@@ -7,7 +7,7 @@
 //
 // Does not own: what a container makes of an image (internal/host/container).
 //
-// May import: internal/host/container, go-containerregistry. It is outside the pure zone, and zootest must not import it.
+// May import: internal/host/container, internal/lib/filelock, go-containerregistry. It is outside the pure zone, and zootest must not import it.
 //
 // Start reading at: Store.Open, then unpacker.apply.
 package store

@@ -143,11 +143,14 @@ func (p *Program) leadingJars() (jars []string) {
 // Exists reports whether the archive has been made, or cannot be.
 func (a *Archive) Exists() bool { return markUsed(a.file) }
 
+// markPeriod is how far the time of an archive may lag behind its last use.
+const markPeriod = time.Hour
+
 // markUsed keeps an archive from being pruned, and reports whether it exists.
 func markUsed(file string) bool {
 	info, err := os.Stat(file)
 	// The time says when it was last used, to the hour: programs see it, so each change costs the snapshots that have read it.
-	if now := time.Now(); err == nil && now.Sub(info.ModTime()) > time.Hour {
+	if now := time.Now(); err == nil && now.Sub(info.ModTime()) > markPeriod {
 		err = os.Chtimes(file, now, now)
 	}
 	return err == nil
@@ -251,6 +254,10 @@ func mergeClassLists(lists [][]byte) (merged []byte) {
 // These bound the cache. An archive has some tens of megabytes, and an index is small.
 const keptArchives, keptIndexes = 24, 256
 
+// busyCacheFactor raises those bounds for recent files. Otherwise a build with many modules, or hunts that share a cache, would
+// remove each archive just before its next use.
+const busyCacheFactor = 4
+
 func pruneArchives(dir string) {
 	prune(dir, "*.jsa", keptArchives)
 	prune(dir, "*.json", keptIndexes)
@@ -268,8 +275,13 @@ func prune(dir, pattern string, kept int) {
 		return time.Time{}
 	}
 	slices.SortFunc(files, func(a, b string) int { return used(b).Compare(used(a)) })
-	for _, file := range files[min(len(files), kept):] {
+	for i, file := range files {
+		mayBeInUse := time.Since(used(file)) < 2*markPeriod
+		if i < kept || mayBeInUse && i < busyCacheFactor*kept {
+			continue
+		}
 		os.Remove(file)
+		os.Remove(file + lockSuffix)
 		os.Remove(file + failureSuffix)
 		os.Remove(file + subroutinesSuffix)
 	}

@@ -36,10 +36,11 @@ func (a *Archive) Dump(lists [][]byte, run func(p *Program, result string) []byt
 
 // describeJars identifies jars, and all that their manifests name. The JVM checks only their sizes and simulated times, which
 // two builds can share, so the archive's name must keep it from running the classes of the earlier one.
+// Their real times are left out, because a build or a new checkout changes those of equal jars.
 func describeJars(w io.Writer, v *view.View, jars []string) {
 	for _, jar := range withManifestJars(jars) {
 		if info, err := os.Stat(jar); err == nil {
-			fmt.Fprintln(w, v.Simulated(jar), info.Size(), info.ModTime().UnixNano())
+			fmt.Fprintln(w, v.Simulated(jar), info.Size())
 			fmt.Fprint(w, v.Identify(realPath(jar), info))
 		}
 	}

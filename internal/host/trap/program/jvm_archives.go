@@ -32,6 +32,8 @@ type Archives struct {
 	lists map[int][]string
 	// module is the JVM of ModuleArchives, or nil.
 	module *JVM
+	// selectsSpring says that its archive has only the usual classes of Spring Boot.
+	selectsSpring bool
 
 	// NeverRelocated is the rule UnrelocatedArchives.
 	NeverRelocated bool
@@ -128,11 +130,13 @@ func (a *Archives) archiveOf(jvm indexedJVM, scripts map[string]uint32) (found a
 		found.entries = slices.Concat(found.entries, missed)
 	}
 	var identity strings.Builder
-	fmt.Fprintf(&identity, "%q %q %q\n", jvm.Java, jvm.WorkDir, found.entries)
-	for _, dir := range found.directories { // the dump reads their classes too
-		fmt.Fprintln(&identity, v.Real(dir))
+	fmt.Fprintf(&identity, "%q %q %q %q\n", jvm.Java, jvm.WorkDir, found.entries, found.directories)
+	describeJars(&identity, v, found.jars)
+	if library := v.Real(path.Join(jvm.Java, "../../lib/server/libjvm.so")); a.module != nil {
+		fmt.Fprintln(&identity, v.Sum(library)) // these versions check no time of their own files
+	} else {
+		describeJars(&identity, v, []string{library})
 	}
-	describeJars(&identity, v, append(slices.Clone(found.jars), v.Real(path.Join(jvm.Java, "../../lib/server/libjvm.so"))))
 	found.inputs = identity.String()
 	found.pointer = filepath.Join(a.dir, shortSum(fmt.Sprint(a.key, scripts, found.inputs))+".name")
 	if name, err := os.ReadFile(found.pointer); err == nil && filepath.Ext(string(name)) == ".jsa" {

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/host/view"
+	"github.com/zoobreak/zoobreak/internal/lib/filelock"
 )
 
 // Dumper runs a program on a simulated host of its own. It returns the content of a file that the program has written into its
@@ -19,6 +20,9 @@ type Dumper func(p *Program, result string) ([]byte, error)
 
 // failureSuffix ends the name of the file that says why an archive is empty.
 const failureSuffix = ".failed"
+
+// lockSuffix ends the name of the file that a process locks while it makes an archive.
+const lockSuffix = ".lock"
 
 // Dump ends the training, and makes the archives and their index. Lists has the content of the files that ListNames returned.
 // An archive records the paths and the times of its jars, so it is dumped in the simulation. That executes no class of the program.
@@ -71,6 +75,9 @@ func replaceFile(name string, content []byte) error {
 // dump makes one archive, unless it exists. If the JVM fails, the archive is empty.
 func (a *Archives) dump(jvm indexedJVM, found archive, classes []byte, run Dumper) error {
 	const list, result = view.Root + "/classes", "classes.jsa"
+	if unlock, err := filelock.Lock(found.file + lockSuffix); err == nil { // without it, parallel hunts only repeat the work
+		defer unlock()
+	}
 	if markUsed(found.file) {
 		return nil
 	}

@@ -1,8 +1,10 @@
 package program
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/host/trap/program/classlist"
@@ -11,9 +13,12 @@ import (
 // firstRecorded is the oldest version of Java for which package classlist has recordings.
 const firstRecorded = 17
 
+// ModuleRules are those of package engine that decide about the archive of a module.
+type ModuleRules struct{ OnlySmall, WholeSpring bool }
+
 // ModuleArchives returns the one archive that a JUnit test shares with all others of its JDK and class path. It needs no training
 // run, and need not exist yet. The result is nil for any other program, for an older JDK, and for jars with too many classes.
-func ModuleArchives(p *Program, onlySmall bool) *Archives {
+func ModuleArchives(p *Program, rules ModuleRules) *Archives {
 	if p.View == nil || p.Container != nil || !p.IsJava() || !runsJUnit(p.Args) {
 		return nil
 	}
@@ -29,10 +34,11 @@ func ModuleArchives(p *Program, onlySmall bool) *Archives {
 	})
 	a := &Archives{program: p, dir: dir, index: archiveIndex{JVMs: []indexedJVM{jvm}}, module: j}
 	found := a.archiveOf(jvm, nil)
-	if n := wholeClasses(found.jars); n > classlist.MaxWhole || onlySmall && n > classlist.SmallWhole {
+	if n := wholeClasses(found.jars); n > classlist.MaxWhole || rules.OnlySmall && n > classlist.SmallWhole {
 		return nil
 	}
-	found.file = filepath.Join(dir, shortSum("module\n"+found.inputs)+".jsa")
+	a.selectsSpring = !rules.WholeSpring && slices.ContainsFunc(withManifestJars(found.jars), isSpringBoot)
+	found.file = filepath.Join(dir, shortSum(fmt.Sprintln("module", a.selectsSpring)+found.inputs)+".jsa")
 	a.ready = []archive{found}
 	return a
 }
@@ -41,6 +47,10 @@ func ModuleArchives(p *Program, onlySmall bool) *Archives {
 func runsJUnit(args []string) bool {
 	c := parseCommandLine(args)
 	return !c.runsJar && (strings.HasPrefix(c.main, "org.junit.") || c.main == libraryMain)
+}
+
+func isSpringBoot(jar string) bool {
+	return slices.Contains(classesOf(jar)["org/springframework/boot"], "SpringApplication.class")
 }
 
 func wholeClasses(jars []string) (count int) {
@@ -60,7 +70,11 @@ func (a *Archives) LacksModule() bool { return !markUsed(a.ready[0].file) }
 // DumpModule makes that archive.
 func (a *Archives) DumpModule(run Dumper) error {
 	own, _ := os.ReadFile(a.module.inHome("lib/classlist")) // a trimmed JDK starts more slowly without it
-	classes := classlist.Of(classlist.JDK{Version: a.module.version(), Own: own}, withManifestJars(a.ready[0].jars))
+	listOf := classlist.Of
+	if a.selectsSpring {
+		listOf = classlist.OfSpringBoot
+	}
+	classes := listOf(classlist.JDK{Version: a.module.version(), Own: own}, withManifestJars(a.ready[0].jars))
 	defer pruneArchives(a.dir)
 	return a.dump(a.index.JVMs[0], a.ready[0], classes, run)
 }

@@ -10,5 +10,5 @@
 //
 // May import: only the standard library.
 //
-// Start reading at: Of.
+// Start reading at: Of, then OfSpringBoot.
 package classlist

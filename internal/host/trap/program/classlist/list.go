@@ -28,8 +28,7 @@ var (
 )
 
 const (
-	// MaxWhole is for how many classes of whole packages a shared archive pays. It has room for Spring Boot, whose archive
-	// costs as much as those of two tests.
+	// MaxWhole is for how many classes of whole packages a shared archive pays. It has room for Spring Boot.
 	MaxWhole = 25_000
 	// SmallWhole replaces it under the rule SmallModuleArchives.
 	SmallWhole = 6000
@@ -46,30 +45,35 @@ type JDK struct {
 
 // Of returns the class list for a JDK and the jars of a class path. A jar that cannot be read adds nothing.
 func Of(jdk JDK, jars []string) []byte {
+	l, done := newList(jdk, jars)
+	defer done()
+	l.addUsual(jdk)
+	l.addWhole(IsWhole)
+	return l.text
+}
+
+// newList returns an empty list, and the function that closes its jars.
+func newList(jdk JDK, jars []string) (l *list, done func()) {
 	const firstWithLambdas = 17
-	l := list{files: map[string]*zip.File{}, has: map[string]bool{}, followed: map[string]bool{}, withLambdas: jdk.Version >= firstWithLambdas}
+	l = &list{files: map[string]*zip.File{}, has: map[string]bool{}, followed: map[string]bool{}, withLambdas: jdk.Version >= firstWithLambdas}
+	var open []*zip.ReadCloser
 	for _, jar := range slices.Backward(jars) { // the first jar with a class wins
 		if r, err := zip.OpenReader(jar); err == nil {
-			defer r.Close()
+			open = append(open, r)
 			l.index(r.File)
 		}
 	}
-	for _, line := range entries(jdk.Own) {
-		name, _, _ := strings.Cut(line, " id: ")
-		l.write(name)
-	}
-	l.addRecorded(jdk.Version)
-	for _, name := range slices.Sorted(maps.Keys(l.files)) {
-		if IsWhole(path.Dir(name)) {
-			l.addWithUses(name)
+	return l, func() {
+		for _, r := range open {
+			r.Close()
 		}
 	}
-	return l.text
 }
 
 type list struct {
 	files       map[string]*zip.File // by the name of their class
 	withLambdas bool
+	onlyPresent bool // see mayExist
 
 	text     []byte
 	has      map[string]bool // its lines
@@ -98,22 +102,46 @@ func (l *list) write(line string) {
 	}
 }
 
-func (l *list) addRecorded(version int) {
-	classes, _ := recorded.ReadFile("recorded/classes.txt") // it is embedded
-	for _, line := range entries(classes) {
-		names := strings.Fields(line)
-		for _, name := range names[1:] {
-			l.add(names[0] + name)
-		}
+// addUsual lists what the JDK archives by itself, and what every test loads.
+func (l *list) addUsual(jdk JDK) {
+	for _, line := range entries(jdk.Own) {
+		name, _, _ := strings.Cut(line, " id: ")
+		l.write(name)
 	}
-	lambdas, _ := recorded.ReadFile(fmt.Sprintf("recorded/lambdas-%d.txt", version)) // other versions make those at each start
+	for _, name := range recordedClasses("recorded/classes.txt") {
+		l.add(name)
+	}
+	lambdas, _ := recorded.ReadFile(fmt.Sprintf("recorded/lambdas-%d.txt", jdk.Version)) // other versions make those at each start
 	for _, line := range entries(lambdas) {
 		l.write(line)
 	}
 }
 
+// recordedClasses reads a file in which each line has a package and classes in it.
+func recordedClasses(file string) (all []string) {
+	content, _ := recorded.ReadFile(file) // it is embedded
+	for _, line := range entries(content) {
+		names := strings.Fields(line)
+		for _, name := range names[1:] {
+			all = append(all, names[0]+name)
+		}
+	}
+	return all
+}
+
+func (l *list) addWhole(isWhole func(folder string) bool) {
+	for _, name := range slices.Sorted(maps.Keys(l.files)) {
+		if isWhole(path.Dir(name)) {
+			l.addWithUses(name)
+		}
+	}
+}
+
 // add lists a class with its lambdas, and returns the classes that it names. The JVM ignores one that does not exist.
 func (l *list) add(name string) (uses []string) {
+	if !l.mayExist(name) {
+		return nil
+	}
 	l.write(name)
 	c := read(l.files[name])
 	for _, lambda := range c.lambdas {

@@ -15,22 +15,41 @@ func classThatUses(name string) []byte {
 	return append([]byte{0xca, 0xfe, 0xba, 0xbe, 0, 0, 0, 52, 0, 3, tagClass, 0, 2, tagText, 0, byte(len(name))}, name...)
 }
 
-func TestAListHasTheBulkyClassesThatOtherLibrariesReach(t *testing.T) {
+// jarOf writes a jar in which each class names one other.
+func jarOf(t *testing.T, uses map[string]string) string {
 	jar, err := os.Create(filepath.Join(t.TempDir(), "a.jar"))
 	require.NoError(t, err)
 	defer jar.Close()
 	w := zip.NewWriter(jar)
-	for name, used := range map[string]string{
-		"shop/Cart": "io/netty/Near", "io/netty/Near": "io/netty/Far", "org/apache/zookeeper/Client": "io/netty/Unused", "io/netty/Unused": "", "shop/a b": "",
-	} {
+	for name, used := range uses {
 		f, err := w.Create(name + ".class")
 		require.NoError(t, err)
 		_, err = f.Write(classThatUses(used))
 		require.NoError(t, err)
 	}
 	require.NoError(t, w.Close())
+	return jar.Name()
+}
 
-	list := string(Of(JDK{11, []byte("# a comment\njava/lang/Object id: 0\n")}, []string{jar.Name(), "missing.jar"}))
+func TestOfSpringBootOnlyTheUsualAndTheReachedClassesAreListed(t *testing.T) {
+	const spring = "org/springframework/"
+	jars := []string{jarOf(t, map[string]string{
+		spring + "boot/SpringApplication": spring + "core/Rare", spring + "core/Rare": "",
+		spring + "web/Filter": spring + "core/Reached", spring + "core/Reached": "optional/Absent",
+	})}
+	list := strings.Fields(string(OfSpringBoot(JDK{Version: 11}, jars)))
+	require.Subset(t, list, []string{spring + "boot/SpringApplication", spring + "web/Filter", spring + "core/Reached", "sun/nio/ch/SocketChannelImpl"})
+	for _, name := range []string{spring + "core/Rare", "optional/Absent", spring + "core/Ordered"} {
+		require.NotContains(t, list, name)
+	}
+	require.Subset(t, strings.Fields(string(Of(JDK{Version: 11}, jars))), []string{spring + "core/Rare", "optional/Absent"}, "as stored plans need")
+}
+
+func TestAListHasTheBulkyClassesThatOtherLibrariesReach(t *testing.T) {
+	jar := jarOf(t, map[string]string{
+		"shop/Cart": "io/netty/Near", "io/netty/Near": "io/netty/Far", "org/apache/zookeeper/Client": "io/netty/Unused", "io/netty/Unused": "", "shop/a b": "",
+	})
+	list := string(Of(JDK{11, []byte("# a comment\njava/lang/Object id: 0\n")}, []string{jar, "missing.jar"}))
 	require.Subset(t, strings.Split(list, "\n"), []string{"java/lang/Object", "sun/nio/ch/SocketChannelImpl", "shop/Cart", "io/netty/Far", "org/apache/zookeeper/Client"})
 	require.NotRegexp(t, `Unused|[ @#]`, list)
 	require.Contains(t, string(Of(JDK{Version: 17}, nil)), "\n@lambda-proxy java/")

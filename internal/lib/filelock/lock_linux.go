@@ -1,12 +1,12 @@
-package store
+package filelock
 
 import (
 	"os"
 	"syscall"
 )
 
-// lock waits until no other process has the lock of a file.
-func lock(name string) (unlock func() error, err error) {
+// Lock waits until no other process has the lock of a file.
+func Lock(name string) (unlock func() error, err error) {
 	f, err := os.OpenFile(name, os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
 		return nil, err
