@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
@@ -46,6 +47,15 @@ type Bubble struct {
 	bubblePrivate
 }
 
+//lint:ignore U1000 staticcheck does not see the uses through private.Of.
+type bubblePrivate = private.Field[forRunner]
+
+// forRunner is what only the runner asks of a bubble.
+type forRunner struct{ collectedSites }
+
+// IsPolling reports whether a goroutine rests in a loop that reads the clock, which may yet prove endless.
+func (forRunner) IsPolling() bool { return isResting() }
+
 // newBubble is called outside the bubble.
 func newBubble() *Bubble {
 	return &Bubble{dialers: map[callers]*dialer{}, periods: periods{ask: make(chan struct{}), answer: make(chan int)}}
@@ -56,6 +66,9 @@ func (b *Bubble) live(o Options, body func(*Bubble)) error {
 	synctest.Wait()
 	b.lines = o.Lines
 	b.takeOver(o)
+	if private.Of(&o).RestsPollers {
+		restPollers()
+	}
 	b.turn.enter()
 	defer b.captureLog()()
 	b.start = trueTime()

@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 )
 
@@ -241,9 +240,6 @@ func (s *callSites) stackWith(frames []frame) *goroutines.Stack {
 	}
 	return s.tracker.Stack(all)
 }
-
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type bubblePrivate = private.Field[collectedSites]
 
 // collectedSites gives the runner the call sites of a bubble.
 type collectedSites struct{ sites *callSites }

@@ -11,7 +11,13 @@ type deadline struct {
 	armed time.Time // when the timer fires; zero: it is off
 }
 
-func (d *deadline) passed() bool { return !d.at.IsZero() && !time.Now().Before(d.at) }
+// nowUnderLock is time.Now for code that holds a lock which the driver needs, and so must not rest.
+func nowUnderLock() time.Time {
+	forgetReadings()
+	return time.Now()
+}
+
+func (d *deadline) passed() bool { return !d.at.IsZero() && !nowUnderLock().Before(d.at) }
 
 // set moves the deadline; wake is called, on a goroutine of its own, when it has passed.
 func (d *deadline) set(at time.Time, wake func()) {
@@ -23,10 +29,11 @@ func (d *deadline) set(at time.Time, wake func()) {
 
 func (d *deadline) arm(wake func()) {
 	d.armed = d.at
+	left := d.at.Sub(nowUnderLock())
 	if d.timer == nil {
-		d.timer = time.AfterFunc(time.Until(d.at), wake)
+		d.timer = time.AfterFunc(left, wake)
 	} else {
-		d.timer.Reset(time.Until(d.at))
+		d.timer.Reset(left)
 	}
 }
 

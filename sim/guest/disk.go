@@ -52,7 +52,7 @@ type diskEnv struct {
 	callers             map[callers]*diskCaller // guarded by the session's lock
 }
 
-func (e *diskEnv) Now() time.Time         { return time.Now() }
+func (e *diskEnv) Now() time.Time         { return nowUnderLock() }
 func (e *diskEnv) Sleep(d time.Duration)  { time.Sleep(d) }
 func (e *diskEnv) Noise() rng.Key         { return e.noise }
 func (e *diskEnv) BeforeChange()          { e.p.reachPoint(diskCall) }

@@ -35,6 +35,7 @@ type call struct {
 
 // offer adds a call, unless there were too many at this instant. It never blocks.
 func (in *inbox) offer(p *Process, conn uint64, r request) bool {
+	forgetReadings() // a loop that makes calls is no mere poll, and must reach the limit
 	c := call{process: p, conn: conn, request: r}
 	if conn == 0 {
 		c.from = p.b.sites.here()

@@ -35,6 +35,8 @@ type Options struct {
 type optionsPrivate = private.Field[struct {
 	// CallSites collects where programs make their requests and where they sleep. It is slow.
 	CallSites bool
+	// RestsPollers lets virtual time pass for a goroutine that keeps reading the clock, in tier B.
+	RestsPollers bool
 }]
 
 // StuckError says that programs kept virtual time from passing.

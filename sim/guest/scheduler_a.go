@@ -76,3 +76,8 @@ func (p *periods) serve(quit <-chan struct{}) {
 func (*Bubble) incidents() []history.Limit { return nil }
 
 func (*Process) usesConnection(bool) {}
+
+// Only the patched runtime lets a goroutine rest that polls the clock.
+func restPollers()    {}
+func forgetReadings() {}
+func isResting() bool { return false }

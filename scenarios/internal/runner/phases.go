@@ -40,7 +40,7 @@ func (w *world) phases() []phase {
 		{"converge", guests, []step{instant(w.stopContenders), w.awaitDeclarations, w.awaitProgress, d.ConfirmLeaks}},
 		{"stop clients", guests, []step{instant(w.stopClients), w.awaitReturn, w.awaitFinalRead, w.sinceStop(d.AwaitExits)}},
 		{"recover", guests, []step{w.awaitLateGoProbe, w.sinceStop(d.SettleServers)}},
-		{"census", guests, []step{w.cleanUpClients, w.lookForLeaks}},
+		{"census", guests, []step{w.cleanUpClients, w.awaitPolls, w.lookForLeaks}},
 		{"final checks", guests, []step{d.RunFinalCheck, d.AwaitSystemAgain}},
 		{"audit", always, []step{w.auditServers, d.CheckClaims}},
 		{"clean up", always, []step{w.cleanUpServers}},

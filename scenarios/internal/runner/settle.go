@@ -26,6 +26,15 @@ func (w *world) stopClients() {
 	w.stoppedAt = w.now()
 }
 
+// awaitPolls keeps a run from ending before a loop that reads the clock has either ended, or become a busy loop.
+func (w *world) awaitPolls() error {
+	const limit = 5 * time.Second // a little more than such a loop is given
+	if w.bubble == nil {
+		return nil
+	}
+	return w.passWhile(limit, private.Of(w.bubble).IsPolling)
+}
+
 // lookForLeaks records what is left of the clients. A goroutine that waits for a timer is no leak, so a run that seems to
 // have one goes on before the next census.
 func (w *world) lookForLeaks() error {
