@@ -155,6 +155,10 @@ func (h *hunt) fail(r *regression.Result) {
 		h.tellBeside(f)
 	}
 	switch first := append(reported, r.Others...)[0].Finding; {
+	case h.settings.KeepGoing && r.Seeds.Summary.Stopped == campaign.AtFinding:
+		h.t.Log("The hunt stopped early, because a run stood still, and each such run costs seconds.")
+	case h.settings.KeepGoing && r.Seeds.Summary.Stopped == campaign.AtUndecided:
+		h.t.Log("The hunt stopped early, because its runs are undecided for one reason.")
 	case h.settings.KeepGoing || h.expects(first):
 	case h.inFull():
 		h.t.Log("A hunt stops at its first finding, which can hide others. " + howToGoOn(first) + " -zoobreak.keep-going reports them all.")

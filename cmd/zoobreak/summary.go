@@ -87,7 +87,9 @@ func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool)
 	switch {
 	case s.Stopped == campaign.AtUndecided:
 		fmt.Fprintln(w, "The hunt stopped early, because its runs are undecided for one reason.")
-	case s.Stopped == campaign.AtFinding && !keptGoing:
+	case s.Stopped == campaign.AtFinding && keptGoing:
+		fmt.Fprintln(w, "The hunt stopped early, because a run stood still, and each such run costs seconds.")
+	case s.Stopped == campaign.AtFinding:
 		fmt.Fprintln(w, "--keep-going looks for more findings, and -v prints more.")
 	}
 	if s.Findings > 0 && !keptGoing || s.Runs > 0 && s.Unknown == s.Runs { // what it has not covered is then no news

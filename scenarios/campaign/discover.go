@@ -94,7 +94,7 @@ func (h *hunt) ends(f Found) bool {
 	case !h.unexpected(f):
 		return false
 	case f.Finding.Rule == programs.BusyLoop: // each new one costs seconds
-		return true
+		return !h.KeepGoing
 	}
 	return !h.searchesOn(f) && !h.looksForWorse(f)
 }
