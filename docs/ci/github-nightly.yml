@@ -24,6 +24,14 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
+      # Keeps zoobreak's builds, and the class-data archives of JVMs.
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/zoobreak/*
+            !~/.cache/zoobreak/images
+          key: zoobreak-${{ github.run_id }}-${{ matrix.machine }}
+          restore-keys: zoobreak-
       # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
       - run: go tool zoobreak test -count=1 -timeout 50m ./...
         env:

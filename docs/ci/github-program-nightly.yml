@@ -24,6 +24,14 @@ jobs:
       SHARD: ${{ matrix.shard }}
     steps:
       - uses: actions/checkout@v4
+      # Keeps the class-data archives of JVMs, which can cost as much as a short hunt.
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/zoobreak/*
+            !~/.cache/zoobreak/images
+          key: zoobreak-${{ github.run_id }}-${{ matrix.shard }}
+          restore-keys: zoobreak-
       # Install or build what your programs need here.
       - name: Install zoobreak
         run: |

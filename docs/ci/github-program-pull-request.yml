@@ -15,6 +15,14 @@ jobs:
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v4
+      # Keeps the class-data archives of JVMs, which can cost as much as a short hunt.
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/zoobreak/*
+            !~/.cache/zoobreak/images
+          key: zoobreak-${{ github.run_id }}
+          restore-keys: zoobreak-
       # Install or build what your programs need here.
       - name: Install zoobreak
         run: |

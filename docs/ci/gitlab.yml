@@ -4,6 +4,13 @@ coordination:
   variables:
     ZOOBREAK_TIER: B
     ZOOBREAK_OUT: $CI_PROJECT_DIR/zoobreak-out
+    XDG_CACHE_HOME: $CI_PROJECT_DIR/.cache # GitLab keeps only what is in the checkout
+  cache:
+    key: zoobreak
+    when: always
+    paths:
+      - .cache/go-build
+      - .cache/zoobreak
   script:
     # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
     - go run gotest.tools/gotestsum@v1.13.0 --junitfile report.xml --raw-command -- go tool zoobreak test -json -timeout 3m ./...

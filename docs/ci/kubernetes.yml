@@ -18,6 +18,7 @@ spec:
           workingDir: /hunt
           env:
             - {name: SHARDS, value: "4"} # must equal completions
+            - {name: XDG_CACHE_HOME, value: /cache} # so the pods make each class-data archive once
           command:
             - sh
             - -c
@@ -33,6 +34,7 @@ spec:
             requests: {cpu: "2", memory: 2Gi}
           volumeMounts:
             - {name: hunt, mountPath: /hunt}
+            - {name: hunt, mountPath: /cache, subPath: .cache}
       volumes:
         - name: hunt
           persistentVolumeClaim: {claimName: zoobreak}

@@ -176,3 +176,23 @@ func TestTheGitLabJob(t *testing.T) {
 	require.Contains(t, out, `"Key":"zoobreak.signature","Value":"ME-effect`)
 	require.Contains(t, out, "zb1:")
 }
+
+// A job that starts with an empty cache makes each class-data archive again.
+func TestTheWorkflowsKeepTheCache(t *testing.T) {
+	t.Parallel()
+	for file, name := range map[string]string{
+		"github-pull-request.yml": "test", "github-program-pull-request.yml": "test",
+		"github-nightly.yml": "hunt", "github-program-nightly.yml": "hunt", "github-matrix.yml": "hunt",
+	} {
+		var kept string
+		for _, s := range jobsOf(t, file)[name].Steps {
+			if s.Run != "" {
+				break
+			}
+			if strings.HasPrefix(s.Uses, "actions/cache@") {
+				kept = fmt.Sprint(s.With["path"])
+			}
+		}
+		require.Contains(t, kept, "~/.cache/zoobreak/*", file)
+	}
+}
