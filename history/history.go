@@ -249,6 +249,8 @@ type logPrivate = private.Field[struct {
 	// BroadWaits lets unrelated locks, nodes and kills end the wait for a stall, and awaits no leaked permit. It changes how long
 	// the runs of older plans last, and not how any history is checked.
 	BroadWaits bool
+	// FewerStarts leaves out the start of an attempt that follows a success, as the histories of older plans do.
+	FewerStarts bool
 	// Warnings are those that are known before the run. It adds them to End.Warnings.
 	Warnings []Warning
 	// RepeatedErrors are those that the recorders of processes have noticed. The run adds them to its End.

@@ -17,6 +17,8 @@ func propertyText(f *history.Fact) string {
 		return "stops waiting for the properties"
 	case f.Kind == factkind.FailoverJudged:
 		return "judges the progress while servers were away"
+	case f.Kind == factkind.TurnAwaited:
+		return "stops waiting for a holder to release its lock"
 	case s == nil:
 		return ""
 	case f.Kind == factkind.DeclaredEventually:
@@ -27,6 +29,8 @@ func propertyText(f *history.Fact) string {
 		return "attempts " + quotedName(s.Name)
 	case f.Kind == factkind.AttemptSucceeded:
 		return "succeeds at " + quotedName(s.Name)
+	case f.Kind == factkind.AttemptLeft:
+		return "leaves " + quotedName(s.Name) + " without a result"
 	case f.Kind == factkind.AttemptFailed:
 		return fmt.Sprintf("fails at %s: %s", quotedName(s.Name), quotedName(f.Guest.Error))
 	default:

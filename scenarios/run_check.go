@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
+	"github.com/zoobreak/zoobreak/internal/histories/silence"
 	"github.com/zoobreak/zoobreak/internal/histories/usermodel"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -31,6 +32,9 @@ func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) judge.Run {
 		checks, run.Optional = set.checkHistory(log, out)
 		set.completeSignatures(log, checks)
 		out.Checks = append(out.Checks, set.scenario.withoutUnused(checks, log)...)
+	}
+	if log.End.Complete() && set.scenario.HasGuests() {
+		run.Suspects = silence.Suspects(log)
 	}
 	for _, c := range set.always {
 		out.Checks = append(out.Checks, c.Check(log))

@@ -123,6 +123,7 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 	a.World.Log.ServerWaits = set.kind.awaitsServers(p)
 	private.Of(a.World.Log).HoldRules = !p.rules().FewerHoldRules
 	private.Of(a.World.Log).BroadWaits = p.rules().BroadWaits
+	private.Of(a.World.Log).FewerStarts = p.rules().SilenceUnawaited
 	if len(s.properties().OfTree) > 0 {
 		about.Guests, private.Of(a.World.Log).WholeData = true, true
 	}

@@ -178,7 +178,7 @@ func checkWaiters(x *run, r *checkers.Result) {
 // and otherwise after twice the patience.
 func (x *run) checkStalls(i int, r *checkers.Result, observe func(*moment) []stall) {
 	end := &x.Facts[i]
-	atMoment(x.before(i), end.At, func(m *moment) {
+	atMoment(x.Before(i), end.At, func(m *moment) {
 		stalls, calm, patience := observe(m), end.At.Sub(x.Healed.At), end.Guest.Patience
 		gaveUp := calm >= 2*patience && !slices.ContainsFunc(stalls, func(s stall) bool { return m.lasted(s, patience) })
 		for _, s := range stalls {
@@ -202,21 +202,4 @@ func (x *run) hasStuckProgram() bool {
 	c := x.Censuses[0]
 	return c.Guest.Patience != 0 && x.Quiet(x.lastElection(c), c.At) > c.Guest.Patience &&
 		slices.ContainsFunc(c.Goroutines, func(f *history.Fact) bool { return f.Guest.Group.Main })
-}
-
-// before returns the history as it was before its i-th fact. An acquire is recorded only when it ends.
-func (x *run) before(i int) *history.Log {
-	l, end := &history.Log{Initial: x.Initial, Facts: x.Facts[:i], End: x.End}, x.Facts[i].Seq
-	private.Of(l).HoldRules = x.HoldRules
-	for _, op := range x.Ops {
-		open := checkers.End(&op) > end
-		if op.Call > end || open && (op.Kind == history.Acquire || op.Kind == history.Phantom) {
-			continue
-		}
-		if open {
-			op.Status, op.Return, op.ReturnAt = history.Pending, 0, 0
-		}
-		l.Ops = append(l.Ops, op)
-	}
-	return l
 }

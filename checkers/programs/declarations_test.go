@@ -1,6 +1,7 @@
 package programs_test
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 func (s *script) view(data string) { s.tell(1, history.DeclaredData, "/c", &history.Guest{Data: data}) }
@@ -109,6 +111,45 @@ func TestAViewThatLacksAChildDiffersFromOneWithAnExtraChild(t *testing.T) {
 		s.finds(t, released+"; "+want)
 		require.True(t, outcome.Matches(released, programs.ViewConverges, released+"; "+want))
 	}
+}
+
+func TestEachChildOfABusyDirectoryIsJudged(t *testing.T) {
+	// In each second after the faults one child replaces another. Shown returns the view after that.
+	findings := func(shown func(second int, current string) []string) []outcome.Finding {
+		s := begin()
+		s.change("/c/gone", 0, "")
+		s.viewChildren("gone")
+		s.change("/c/gone", 0)
+		s.change("/c/kept", 0, "")
+		s.change("/c/10", 0, "")
+		s.heal()
+		for second := 11; second < 22; second++ {
+			s.at(time.Duration(second)*time.Second).change(wire.Path(fmt.Sprint("/c/", second-1)), 0)
+			s.change(wire.Path(fmt.Sprint("/c/", second)), 0, "")
+			s.viewChildren(shown(second, fmt.Sprint(second))...)
+		}
+		s.settle()
+		return (&outcome.Outcome{Checks: s.checks(t)}).Findings()
+	}
+	ghost := findings(func(_ int, current string) []string { return []string{current, "gone", "kept"} })
+	require.Len(t, ghost, 1)
+	require.Contains(t, ghost[0].Message, "still sees /c/gone")
+	missing := findings(func(_ int, current string) []string { return []string{current} })
+	require.Len(t, missing, 1)
+	require.Contains(t, missing[0].Message, "still does not see /c/kept")
+	require.Empty(t, findings(func(second int, _ string) []string { return []string{fmt.Sprint(second - 1), "kept"} }), "it only lags")
+}
+
+func TestAViewOfChildrenMayWorkOffABacklog(t *testing.T) {
+	s := begin()
+	s.viewChildren()
+	for _, child := range []wire.Path{"/c/a", "/c/b", "/c/c"} {
+		s.change(child, 0, "")
+	}
+	s.heal().at(end - 2*time.Second).viewChildren("a")
+	s.at(end-time.Second).viewChildren("a", "b")
+	s.settle()
+	s.finds(t)
 }
 
 func TestViewExisted(t *testing.T) {

@@ -32,7 +32,7 @@ func (x *run) checkFailovers(r *checkers.Result) {
 
 // checkFailover judges the stalls just before a server is back.
 func (x *run) checkFailover(r *checkers.Result, back *history.Fact, wait recorded.Wait) {
-	log := x.before(sort.Search(len(x.Facts), func(i int) bool { return x.Facts[i].At >= back.At }))
+	log := x.Before(sort.Search(len(x.Facts), func(i int) bool { return x.Facts[i].At >= back.At }))
 	since := properties.FailedOverAt(log, back, wait)
 	// As after the faults, the session of a lost holder must run out, and a client may back off for as long as it was disturbed.
 	patience := max(wait.Converge, wait.Recovery) + wait.Quorum.FailOver + since.Sub(x.Faults()[0].On.At)

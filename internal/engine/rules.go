@@ -122,6 +122,10 @@ type Rules struct {
 	UnconnectedServerBugs bool // a server that nothing ever connected to can be blamed for not recovering
 	RecoveryIsEstimated   bool // the supervisor watches no server and traces no exit to a fault: see Policy.Estimates in its package
 
+	// SilenceUnawaited records the start of an attempt only after a failure. A run waits neither for a call that stays open, nor
+	// for calls that have ceased, nor for a hold that starves its waiters.
+	SilenceUnawaited bool
+
 	// The ready workloads.
 	CloseErrorsIgnored   bool // a storage engine whose Close has failed is opened again in the same process
 	CasErrorsAreRefusals bool // an HTTP reply with an error in place of the field matched counts as a failed comparison

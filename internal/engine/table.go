@@ -109,6 +109,8 @@ func For(engine int) Rules {
 		UnconnectedServerBugs: until(5),
 		RecoveryIsEstimated:   until(7),
 
+		SilenceUnawaited: until(12),
+
 		LaxCallsAndCompose:  until(8),
 		DoubtedStatusesFail: until(9),
 		LaxStatements:       until(9),

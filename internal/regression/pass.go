@@ -89,9 +89,22 @@ func (s *Seeds) excused() []string {
 		if e.Seed != "" {
 			why += ", as in seed " + e.Seed
 		}
+		if e.Error != "" {
+			what += " such as " + quoteError(e.Error)
+		}
 		parts = append(parts, fmt.Sprintf("%d %s (%s)", e.Count, what, why))
 	}
 	return listLine("Excused", parts)
+}
+
+// quoteError returns an error on one line. A long one keeps both ends, because a wrapped error has its cause last.
+func quoteError(text string) string {
+	const half = 80
+	line := []rune(strings.Join(strings.Fields(text), " "))
+	if len(line) > 2*half {
+		line = slices.Concat(line[:half], []rune("..."), line[len(line)-half:])
+	}
+	return `"` + string(line) + `"`
 }
 
 // searched has what it takes to repeat a hunt that did not simply count its seeds from 1.

@@ -84,10 +84,22 @@ func (s *Seeds) provenProperties() (names []string) {
 			return outcome.Matches(p.Name, verdict.Pattern(signature).Rule(), signature)
 		}
 		if p.Judged > 0 && !slices.ContainsFunc(private.Of(&s.Summary).Properties, violates) {
-			names = append(names, fmt.Sprintf("%q", p.Name))
+			names = append(names, fmt.Sprintf("%q%s", p.Name, judgedShare(p)))
 		}
 	}
 	return names
+}
+
+// judgedShare says how few of the calls or deadlines could have failed the test, or nothing if at least half could.
+func judgedShare(p recorded.Property) string {
+	all, noun := p.Judged+p.Failed, "deadline"
+	if p.Kind == recorded.Attempt {
+		noun = "call"
+	}
+	if judged := all - p.Excusable; 2*judged < all {
+		return fmt.Sprintf(" (only %d of %s judged)", judged, count(all, noun))
+	}
+	return ""
 }
 
 // provenAssertions leaves out the kinds that only measure coverage.

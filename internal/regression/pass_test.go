@@ -65,6 +65,24 @@ func TestAPassNamesWhatWasExcusedAndDoesNotClaimWhatIsInDoubt(t *testing.T) {
 	assert.Subset(t, lines, []string{`Checked: "balanced", "sorted", mutual exclusion, stalls.`, "Excused: 2 overlaps (fenced, as in seed 7)."})
 }
 
+func TestAPassQuotesAnExcusedErrorOfTheLowestSeed(t *testing.T) {
+	excused := func(seed, text string) campaign.Run {
+		x := recorded.Excused{Name: "during-fault", Count: 1, Many: "failed calls", Seed: seed, Error: text}
+		return campaign.Run{Ledger: []recorded.Entry{{Count: 1, Ruling: recorded.Harmless, Excuse: x}}}
+	}
+	lines := passOf(nil, excused("10", "the connection is closed"), excused("9", "no\nroute")).Pass().Lines
+	assert.Contains(t, lines, `Excused: 2 failed calls such as "no route" (during-fault, as in seed 9).`)
+}
+
+func TestAPassGivesTheJudgedShareIfThatIsUnderAHalf(t *testing.T) {
+	r := passOf(nil, campaign.Run{})
+	r.Seeds.Recipes.Properties = recorded.ListOf([]recorded.Property{
+		{Kind: recorded.Attempt, Name: "put", Judged: 8, Failed: 2, Excusable: 6},
+		{Kind: recorded.Within, Name: "served", Judged: 10, Excusable: 5},
+	})
+	assert.Contains(t, r.Pass().Lines, `Checked: "put" (only 4 of 10 calls judged), "served", mutual exclusion, stalls, crashes, hangs.`)
+}
+
 func TestAnAcceptedWarningIsNamedAndNotShown(t *testing.T) {
 	run := campaign.Run{Warnings: []history.Warning{
 		{Kind: "other-session-timeout"}, {Kind: "no-disk"}, {Kind: "retry-storm", Subject: "refused"}, {Kind: "retry-storm", Subject: "reset"},

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Eventually states whether a condition of this process, such as "I am listed", holds now. After the faults it must come to
@@ -47,14 +48,22 @@ func (p *Process) Happened(name, id string) {
 
 // Attempt makes a call that may fail only because of a fault, and returns its error. An error is a finding unless the call
 // overlaps a fault or the recovery from it. Let the function return nil for an error that a healthy system gives too.
+// A call that never returns, or calls that cease after a failure, fail a test that is strict at level 2.
 //
 // The name is the kind of call, such as "take the lock". The signature of a failure begins with "attempt: NAME".
 // All processes keep Running after the faults until they have had time to recover. See docs/properties.md.
 func (p *Process) Attempt(name string, call func() error) error {
 	p.requireName("Attempt", name)
-	end := record.AttemptEnded{Attempt: &record.Attempt{Name: name}}
+	showsEnd, returned := !private.Of(p.spec.Log).FewerStarts, false // a further request could change an older plan's schedule
+	end := record.AttemptEnded{Attempt: &record.Attempt{Name: name, ShowsEnd: showsEnd}}
 	p.record(end.Attempt)
+	defer func() {
+		if showsEnd && !returned {
+			p.b.inbox.offer(p, 0, recorded{record.AttemptLeft{Attempt: end.Attempt}})
+		}
+	}()
 	err := call()
+	returned = true
 	if err != nil {
 		end.Failed, end.Error = true, fmt.Sprint(err)
 	}

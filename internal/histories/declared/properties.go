@@ -31,7 +31,7 @@ func SumProperties(lists ...[]recorded.Property) (sum []recorded.Property) {
 			}
 			s := &sum[i]
 			s.Judged, s.Empty, s.Reused = s.Judged+p.Judged, s.Empty+p.Empty, s.Reused+p.Reused
-			s.Failed += p.Failed
+			s.Failed, s.Excusable = s.Failed+p.Failed, s.Excusable+p.Excusable
 			s.EndedFalse, s.Unreadable = s.EndedFalse+p.EndedFalse, s.Unreadable+p.Unreadable
 			s.Paths = recorded.ListOf(SumPaths(recorded.Items(s.Paths), recorded.Items(p.Paths)))
 			s.Longest, s.Elapsed = max(s.Longest, p.Longest), max(s.Elapsed, p.Elapsed)
@@ -120,6 +120,9 @@ func remedyFor(p recorded.Property) string {
 
 func describeProperty(p recorded.Property) string {
 	text := fmt.Sprintf("%s %q: %s", p.Kind, p.Name, howTested(p))
+	if p.Excusable > 0 {
+		text += fmt.Sprintf("; %d fell into a time that faults excuse", p.Excusable)
+	}
 	if p.EndedFalse > 0 {
 		text += fmt.Sprintf("; %s ended while it was false, before its time was up", count(p.EndedFalse, "program", "programs"))
 	}

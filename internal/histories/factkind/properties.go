@@ -11,9 +11,10 @@ const (
 
 // The facts of a call that may fail only because of a fault. Each has Guest.Statement, and the call began at Guest.Since.
 const (
-	AttemptBegan     history.FactKind = "declared.attempt" // left out if the last call of that name has succeeded
+	AttemptBegan     history.FactKind = "declared.attempt" // older plans leave it out after a success of that name
 	AttemptSucceeded history.FactKind = "declared.attempt-ok"
 	AttemptFailed    history.FactKind = "declared.attempt-failed" // with Guest.Error
+	AttemptLeft      history.FactKind = "declared.attempt-left"   // by a panic or runtime.Goexit
 )
 
 // A program has made a statement that cannot be read. Guest.Data is what follows its first word.
@@ -26,6 +27,10 @@ const (
 // PropertiesAwaited says that all programs have run on after the faults until now, for the times in Guest.Wait.
 // A history without it cannot show that something never happens.
 const PropertiesAwaited history.FactKind = "properties.awaited"
+
+// TurnAwaited says that the programs have run on until now, because one kept a lock for which others waited. Guest.Patience is
+// how long that may last.
+const TurnAwaited history.FactKind = "turn.awaited"
 
 // FailoverJudged says that locks and elections had to make progress while a minority of the servers was away, by the times
 // in Guest.Wait.

@@ -33,7 +33,7 @@ func mayShare(a, b []wire.Path) bool {
 func (x *Index) subjectsOf(client int) (subjects []wire.Path) {
 	all := slices.Clone(x.Declared(client))
 	for _, op := range x.Requests(client, 0, Endless) {
-		if isAboutNode(op) && op.Path != "/" {
+		if IsAboutNode(op) && op.Path != "/" {
 			all = append(all, op.Path)
 		}
 	}

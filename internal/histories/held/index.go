@@ -121,6 +121,23 @@ func (x *Index) TimeOf(position uint64) clock.Instant {
 	return x.Facts[max(i-1, 0)].At
 }
 
+// Before returns the history as it was before its i-th fact. An acquire is recorded only when it ends.
+func (x *Index) Before(i int) *history.Log {
+	l, end := &history.Log{Initial: x.Initial, Facts: x.Facts[:i], End: x.End}, x.Facts[i].Seq
+	private.Of(l).HoldRules = x.HoldRules
+	for _, op := range x.Ops {
+		open := End(&op) > end
+		if op.Call > end || open && (op.Kind == history.Acquire || op.Kind == history.Phantom) {
+			continue
+		}
+		if open {
+			op.Status, op.Return, op.ReturnAt = history.Pending, 0, 0
+		}
+		l.Ops = append(l.Ops, op)
+	}
+	return l
+}
+
 // End is the position by which an operation had taken effect, if it ever did.
 func End(op *history.Op) uint64 {
 	if op.Return == 0 {

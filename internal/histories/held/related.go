@@ -16,8 +16,8 @@ const BuiltIn wire.Path = "/zookeeper"
 
 func pathOf(name string) wire.Path { return wire.Path(path.Clean("/" + name)) }
 
-// isAboutNode reports whether a request names a node of the program's.
-func isAboutNode(op *history.Op) bool { return op.Path != "" && !Within(op.Path, BuiltIn) }
+// IsAboutNode reports whether a request names a node of the program's.
+func IsAboutNode(op *history.Op) bool { return op.Path != "" && !Within(op.Path, BuiltIn) }
 
 // IsMulti reports whether a request is a transaction. The history does not have its paths.
 func IsMulti(op *history.Op) bool { return is(op, wire.OpMulti) }
@@ -63,10 +63,10 @@ func (x *Index) IsElsewhere(client int, name string, belongs func(wire.Path) boo
 	}
 	occupied := len(x.Declared(client)) > 0
 	for _, op := range x.Requests(client, 0, Endless) {
-		if isAboutNode(op) && belongs(op.Path) {
+		if IsAboutNode(op) && belongs(op.Path) {
 			return false
 		}
-		occupied = occupied || isAboutNode(op) && !x.GuestServers
+		occupied = occupied || IsAboutNode(op) && !x.GuestServers
 	}
 	// The paths of a multi are known only from its changes.
 	changes := func(t *Transaction) bool {
@@ -147,7 +147,7 @@ func (x *Index) LingeringAt(name string, waiter int) *Node {
 func (x *Index) looksAt(p *Process, n *Node, site Site) bool {
 	requests := x.Requests(p.Client, p.Born, Endless)
 	if site.Known {
-		latest := Last(requests, isAboutNode)
+		latest := Last(requests, IsAboutNode)
 		return latest != nil && latest.Path == n.Path
 	}
 	return slices.ContainsFunc(requests, func(op *history.Op) bool { return op.Path == n.Path || op.Path == n.Dir() })

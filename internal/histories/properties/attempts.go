@@ -3,6 +3,7 @@ package properties
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -23,7 +24,10 @@ func isAttempt(f *history.Fact) bool {
 
 // checkAttempts reports every call that has failed. The judge decides which of them a fault explains.
 func checkAttempts(log *history.Log, c *outcome.Check) {
-	bySignature := map[string]int{}
+	if !slices.ContainsFunc(log.Facts, func(f history.Fact) bool { return isAttempt(&f) }) {
+		return
+	}
+	bySignature, judged := map[string]int{}, unexcused(log)
 	for i := range log.Facts {
 		f := &log.Facts[i]
 		if !isAttempt(f) {
@@ -36,6 +40,9 @@ func checkAttempts(log *history.Log, c *outcome.Check) {
 		case factkind.AttemptFailed:
 			tally.Failed = 1
 			addFailure(c, bySignature, failedAttempt(log, f))
+		}
+		if f.Kind != factkind.AttemptBegan && !judged.contain(period{f.Guest.Since, f.At}) {
+			tally.Excusable = 1
 		}
 		c.Properties = append(c.Properties, tally)
 	}

@@ -27,6 +27,26 @@ func (all periods) longest(p period) (best period) {
 	return best
 }
 
+// contain reports whether p lies within one of the periods.
+func (all periods) contain(p period) bool {
+	return slices.ContainsFunc(all, func(q period) bool { return q.from <= p.from && p.to <= q.to })
+}
+
+// gaps returns the parts of p that none of the periods covers, in order.
+func (all periods) gaps(p period) (free periods) {
+	from := p.from
+	for _, q := range slices.SortedFunc(slices.Values(all), func(a, b period) int { return cmp.Compare(a.from, b.from) }) {
+		if to := min(q.from, p.to); to > from {
+			free = append(free, period{from, to})
+		}
+		from = max(from, q.to)
+	}
+	if from < p.to {
+		free = append(free, period{from, p.to})
+	}
+	return free
+}
+
 // calmPeriods returns the times in which the clocks of deadlines run, in order. The last one has no end.
 func calmPeriods(log *history.Log, end *history.Fact) (calm periods) {
 	w := end.Guest.Wait

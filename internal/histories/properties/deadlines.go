@@ -1,6 +1,7 @@
 package properties
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -101,7 +102,12 @@ func checkDeadlines(log *history.Log, c *outcome.Check) {
 	}
 	calm, reported := calmPeriods(log, end), map[string]bool{}
 	unreadable, counted := unreadableDeadlines(log, end.Seq), map[string]bool{}
-	for _, d := range deadlines(log, end.Seq) {
+	all := deadlines(log, end.Seq)
+	if len(all) == 0 {
+		return
+	}
+	judged := unexcused(log)
+	for _, d := range all {
 		tally := recorded.Property{Kind: recorded.Within, Name: d.name, Reused: d.reused}
 		if !counted[d.name] {
 			counted[d.name], tally.Unreadable = true, len(d.about(unreadable))
@@ -110,6 +116,9 @@ func checkDeadlines(log *history.Log, c *outcome.Check) {
 			tally.Empty = 1
 		} else if longest := d.clockRuns(calm).longest(d.open(end.At)); d.isDecided(longest, unreadable) {
 			tally.Judged, tally.Longest, tally.Elapsed = 1, d.counted(longest), d.open(end.At).length()
+			if !d.clockRuns(judged).contain(period{d.due.At, d.due.At}) {
+				tally.Excusable = 1
+			}
 			if tally.Longest > d.limit() && !reported[d.name] {
 				reported[d.name] = true
 				report(c, d.missed(log, longest, end))
@@ -117,6 +126,40 @@ func checkDeadlines(log *history.Log, c *outcome.Check) {
 		}
 		c.Properties = append(c.Properties, tally)
 	}
+}
+
+// LateWhileHealthy returns, for each name, the first deadline that is missed only if its clock runs whenever the system is healthy.
+// It leaves out those that were open when a process was killed, because a successor may take any time to find the work.
+func LateWhileHealthy(x *held.Index) (all []outcome.Finding) {
+	end := endOfWait(x.Log)
+	if end == nil {
+		return nil
+	}
+	stated := slices.DeleteFunc(deadlines(x.Log, end.Seq), func(d *deadline) bool { return d.due == nil || d.owner != nil })
+	if len(stated) == 0 {
+		return nil
+	}
+	calm, healthy, unreadable := calmPeriods(x.Log, end), HealthOf(x).periods, unreadableDeadlines(x.Log, end.Seq)
+	reported := map[string]bool{}
+	for _, d := range stated {
+		reported[d.name] = reported[d.name] || d.counted(calm.longest(d.open(end.At))) > d.limit()
+	}
+	for _, d := range stated {
+		longest := healthy.longest(d.open(end.At))
+		if reported[d.name] || d.counted(longest) <= d.limit() || !d.isDecided(longest, unreadable) || d.sawKill(x, end) {
+			continue
+		}
+		f := d.missed(x.Log, longest, end)
+		f.Checker, f.Detail = within, fmt.Sprintf("From %s to %s %s.\n", longest.from, longest.to, Healthy)
+		slices.Sort(f.Evidence)
+		reported[d.name], all = true, append(all, f)
+	}
+	return all
+}
+
+func (d *deadline) sawKill(x *held.Index, end *history.Fact) bool {
+	last := cmp.Or(d.happened, end)
+	return slices.ContainsFunc(x.Processes, func(p *held.Process) bool { return x.Died.Between(p.Client, d.due.Seq, last.Seq) })
 }
 
 // isDecided reports whether a deadline was met or missed. An unreadable statement before its limit may have met it.

@@ -4,7 +4,7 @@
 // A function is called again only after a transaction has changed something that its last call read. That is sound because
 // it depends on the tree alone: with equal reads it takes the same path to the same result.
 //
-// Owns: the tree that those functions read, their evaluation, noticing one that keeps state, the clock of deadlines, and when a run has waited long enough.
+// Owns: the tree that those functions read, their evaluation, noticing one that keeps state, the clock of deadlines, when the system is healthy, and when a run has waited long enough.
 //
 // Does not own: the committed order (internal/histories/held), the waiting itself (scenarios/internal/runner), or the text
 // of a pass (internal/histories/declared).

@@ -23,6 +23,8 @@ type Excused struct {
 	Evidence []uint64 `json:"evidence,omitempty"`
 	// Seed is the lowest that has one. Only sums over runs have it.
 	Seed string `json:"seed,omitempty"`
+	// Error is that of one of them in that seed, if they are failures of a program.
+	Error string `json:"error,omitempty"`
 }
 
 func (e Excused) String() string {
@@ -40,7 +42,10 @@ func AddExcused(all []Excused, more ...Excused) []Excused {
 			return cmp.Or(cmp.Compare(a.One, b.One), cmp.Compare(a.When, b.When))
 		})
 		if found {
-			all[i].Count, all[i].Seed = all[i].Count+e.Count, lowerSeed(all[i].Seed, e.Seed)
+			all[i].Count += e.Count
+			if e.isBetterExample(all[i]) {
+				all[i].Seed, all[i].Error = e.Seed, e.Error
+			}
 		} else {
 			all = slices.Insert(all, i, e)
 		}
@@ -48,9 +53,9 @@ func AddExcused(all []Excused, more ...Excused) []Excused {
 	return all
 }
 
-func lowerSeed(a, b string) string {
-	if cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) > 0 {
-		return b
-	}
-	return a
+// isBetterExample is a total order, so that a sum does not depend on the order of its runs. The lower seed comes first, and
+// within a seed the longer error.
+func (e Excused) isBetterExample(o Excused) bool {
+	bySeed := cmp.Or(cmp.Compare(len(e.Seed), len(o.Seed)), cmp.Compare(e.Seed, o.Seed))
+	return cmp.Or(bySeed, cmp.Compare(len(o.Error), len(e.Error)), cmp.Compare(e.Error, o.Error)) < 0
 }

@@ -31,6 +31,9 @@ type Statement struct {
 	Limit time.Duration `json:"limit,omitempty"` // of that deadline
 	// DuringFaults says that no fault of the network or the servers stops its clock.
 	DuringFaults bool `json:"during_faults,omitempty"`
+	// ShowsEnd says, at the start of an attempt, that every way of leaving the call is recorded. In Java an Error is not, and in
+	// Python a cancellation.
+	ShowsEnd bool `json:"shows_end,omitempty"`
 }
 
 // Wait has the times by which a run judges progress after its faults.
@@ -62,6 +65,8 @@ type Property struct {
 	// Of an attempt, it counts the calls that succeeded, and Failed the others.
 	Judged int `json:"judged"`
 	Failed int `json:"failed,omitempty"`
+	// Excusable counts those of the calls or deadlines that came at a time when a fault would have excused a failure or a delay.
+	Excusable int `json:"excusable,omitempty"`
 	// Empty counts the runs in which it read only missing nodes, or the things that happened without being due.
 	Empty int `json:"empty,omitempty"`
 	// Reused counts the deadlines that were ignored, because one with their id had been met.

@@ -40,6 +40,7 @@ type caller struct {
 type attempts struct {
 	callers []*caller
 	wait    *recorded.Wait // nil if the run has not waited for a recovery
+	health  properties.Health
 	// stopped is from when programs may have been told to stop, and rivalsStopped when a quiet end has done that.
 	stopped, rivalsStopped clock.Instant
 }
@@ -48,7 +49,7 @@ func (j *judge) attemptsOfRun() *attempts {
 	if j.attempts != nil {
 		return j.attempts
 	}
-	a := &attempts{stopped: j.StoppedAt(), rivalsStopped: clock.Never}
+	a := &attempts{health: properties.HealthOf(j.Index), stopped: j.StoppedAt(), rivalsStopped: clock.Never}
 	for i := range j.Facts {
 		switch f := &j.Facts[i]; {
 		case f.Kind == factkind.RivalsStopped:

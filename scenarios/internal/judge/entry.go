@@ -23,12 +23,14 @@ type entry struct {
 	since, at clock.Instant
 	failure   *failure      // nil unless it is a crash, a panic or a failed assertion
 	attempt   *history.Fact // the end of a call that may fail only because of a fault, if it is that
+	refusal   *history.Op   // the request whose refusal by ZooKeeper has made that call fail, if one has
 
 	check     int            // the index of its check in the outcome, or noCheck
 	previous  *entry         // the occurrence before it with the same signature
 	optional  bool           // the test has not asked for its rule
 	level     warnings.Level // of its warning, as in history.Warning
 	afterStop bool           // see recorded.Entry
+	innocent  string         // what a correct program may have done, if it is only a suspect
 
 	decision
 	excuse recorded.Excused
@@ -48,7 +50,8 @@ func (j *judge) collect(log *history.Log, out *outcome.Outcome) {
 	hasEntries := func(c outcome.Check) bool { return len(c.Findings)+len(c.Excused) > 0 }
 	view := *log
 	view.End = cmp.Or(log.End, &history.End{}) // the histories of early releases have none
-	if len(j.run.Faults)+len(view.End.ProvokedCrashes)+len(view.End.RepeatedErrors) == 0 && !slices.ContainsFunc(slices.Concat(out.Checks, j.run.Optional), hasEntries) {
+	outsideChecks := len(j.run.Suspects) + len(view.End.ProvokedCrashes) + len(view.End.RepeatedErrors)
+	if len(j.run.Faults)+outsideChecks == 0 && !slices.ContainsFunc(slices.Concat(out.Checks, j.run.Optional), hasEntries) {
 		return
 	}
 	j.Index = held.Of(&view)
@@ -60,6 +63,9 @@ func (j *judge) collect(log *history.Log, out *outcome.Outcome) {
 	}
 	for _, c := range j.End.ProvokedCrashes {
 		j.addProvoked(c)
+	}
+	for _, s := range j.run.Suspects {
+		j.addSuspect(s)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/histories/silence"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 )
@@ -26,6 +27,8 @@ type Run struct {
 	Optional []outcome.Check
 	// NewRule has those of their findings that fail only at level 2.
 	NewRule Selection
+	// Suspects are what has stopped, or was late, although a correct program might do the same.
+	Suspects []silence.Suspect
 	// NeedData names the checkers that assume that committed data lasts.
 	NeedData []string
 

@@ -35,7 +35,7 @@ var (
 
 // describeAttempt completes the entry of a failed call.
 func (j *judge) describeAttempt(e *entry, end *history.Fact) {
-	e.attempt, e.kind = end, recorded.OwnCheck
+	e.attempt, e.kind, e.refusal = end, recorded.OwnCheck, j.refusalOf(end)
 	if frames.ParseError(end.Guest.Error).IsMistake() {
 		e.kind, e.Headline = recorded.ProgrammingError, "Call failed with a programming error"
 	}
@@ -63,16 +63,19 @@ func (c citation) endOfFailedCall() *history.Fact {
 }
 
 // duringFault covers a failed call from the beginning of a fault until its client has recovered.
-// It only doubts a programming error, which may be how a library reports the fault.
+// It only doubts a programming error, which may be how a library reports the fault, and a failure against which there is evidence.
 func (j *judge) duringFault(e *entry) decision {
 	if e.attempt == nil {
 		return decision{}
 	}
-	d := j.explainCall(failedCall{e, j.attemptsOfRun().callerOf(e.process), e.attempt, frames.ParseError(e.attempt.Guest.Error)})
-	if d.ruling == recorded.Harmless && e.kind == recorded.ProgrammingError {
+	c := failedCall{e, j.attemptsOfRun().callerOf(e.process), e.attempt, frames.ParseError(e.attempt.Guest.Error)}
+	switch d := j.explainCall(c); {
+	case d.ruling != recorded.Harmless:
+		return d
+	case e.kind == recorded.ProgrammingError:
 		return doubt(e, "a fault or a shutdown")
 	}
-	return d
+	return j.againstEvidence(c)
 }
 
 // explainCall prefers an excuse to a doubt.

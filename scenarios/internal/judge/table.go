@@ -70,6 +70,7 @@ var table = []row{
 	{"logged-only", safetyOrProgress, (*judge).loggedOnly, "by what a process has only logged"},
 	{"gave-up", checkOrProgress, (*judge).gaveUp, "after a program may have given up"},
 	{"failed-before", ownCheck, (*judge).failedBefore, "after the same program had failed already"},
+	{"unproven", safetyOrProgress, (*judge).unproven, "where a correct program might do the same"},
 }
 
 func (r row) excuseOf(e *entry) recorded.Excused {
@@ -77,8 +78,13 @@ func (r row) excuseOf(e *entry) recorded.Excused {
 	if e.failure != nil && e.failure.exit != "" && e.failure.chain[0].Type == "" {
 		x.One, x.Many = "end with "+e.failure.exit, "ends with "+e.failure.exit
 	}
-	if e.attempt != nil {
-		x.One, x.Many = "failed call", "failed calls"
+	switch {
+	case e.attempt != nil && e.refusal != nil:
+		x.One, x.Many, x.Error = "refused call", "refused calls", e.attempt.Guest.Error
+	case e.attempt != nil:
+		x.One, x.Many, x.Error = "failed call", "failed calls", e.attempt.Guest.Error
+	case e.failure != nil:
+		x.Error = e.failure.chain[0].Text
 	}
 	return x
 }

@@ -35,6 +35,7 @@ func (w *world) phases() []phase {
 			w.awaitFlows,
 			w.awaitProperties,
 			w.awaitProgress,
+			w.awaitTurn,
 			d.ConfirmLeaks,
 		}},
 		{"converge", guests, []step{instant(w.stopContenders), w.awaitDeclarations, w.awaitProgress, d.ConfirmLeaks}},

@@ -2,12 +2,14 @@ package runner
 
 import (
 	"slices"
+	"time"
 
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/histories/silence"
 )
 
 // awaitsProperties reports whether the run has yet to wait for a user's conditions and deadlines.
@@ -25,7 +27,7 @@ func (w *world) awaitProperties() error {
 		return nil
 	}
 	wait := w.newWait()
-	for left := wait.Stay; left > 0; left = w.scenario.Properties.Remaining(w.log.Sorted(), wait, w.now()) {
+	for left := wait.Stay; left > 0; left = w.remaining(wait) {
 		if err := w.pass(left); err != nil {
 			return err
 		}
@@ -33,6 +35,38 @@ func (w *world) awaitProperties() error {
 	w.recordWaiters(wait.Since, wait.Converge)
 	w.log.Fact(history.Fact{Kind: factkind.PropertiesAwaited, At: w.now(), Guest: &history.Guest{Wait: &wait}})
 	w.stopUnneeded(guestchecks.Contenders)
+	return nil
+}
+
+// remaining returns how long the run should go on before it looks at the properties again, or 0.
+func (w *world) remaining(wait recorded.Wait) time.Duration {
+	log := w.log.Sorted()
+	left := w.scenario.Properties.Remaining(log, wait, w.now())
+	if left > 0 || w.plan.Rules.SilenceUnawaited {
+		return left
+	}
+	return silence.RemainingForCalls(log, wait, w.now())
+}
+
+// awaitTurn lets the programs run on while one keeps a lock for much longer than usual, and others wait for it.
+func (w *world) awaitTurn() error {
+	if !w.awaitsProgress() || w.plan.Rules.SilenceUnawaited {
+		return nil
+	}
+	start, patience := w.now(), w.stallTime()
+	for waited := time.Duration(0); waited < 2*patience; waited = w.now().Sub(start) {
+		due, starving := silence.StarvesAt(w.look().sorted, w.now(), patience)
+		if !starving {
+			break
+		}
+		if due <= w.now() {
+			w.log.Fact(history.Fact{Kind: factkind.TurnAwaited, At: w.now(), Guest: &history.Guest{Since: start, Patience: patience}})
+			break
+		}
+		if err := w.pass(min(max(awaitStep, waited/2), due.Sub(w.now()))); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 

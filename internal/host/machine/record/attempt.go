@@ -7,12 +7,14 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Attempt begins a call that may fail only because of a fault.
 type Attempt struct {
-	Name  string
-	began clock.Instant
+	Name     string
+	ShowsEnd bool // see recorded.Statement
+	began    clock.Instant
 }
 
 // AttemptEnded ends that call.
@@ -22,16 +24,23 @@ type AttemptEnded struct {
 	Error   string
 }
 
+// AttemptLeft says that a call has ended without a result.
+type AttemptLeft struct{ Attempt *Attempt }
+
 // maxErrorLength is how many characters of a call's error the history keeps.
 const maxErrorLength = 500
 
-// A call that follows a success costs only the fact of its end.
 func (a *Attempt) apply(r *Recorder) {
 	a.began = r.cfg.Kernel.Now()
-	if !r.succeeding[a.Name] {
-		a.fact(factkind.AttemptBegan, "").apply(r)
+	if r.succeeding[a.Name] && private.Of(r.cfg.Log).FewerStarts {
+		return
 	}
+	start := a.fact(factkind.AttemptBegan, "")
+	start.Guest.Statement.ShowsEnd = a.ShowsEnd
+	start.apply(r)
 }
+
+func (e AttemptLeft) apply(r *Recorder) { e.Attempt.fact(factkind.AttemptLeft, "").apply(r) }
 
 func (e AttemptEnded) apply(r *Recorder) {
 	kind := factkind.AttemptSucceeded

@@ -36,7 +36,7 @@ type Config struct {
 //
 //   - output: Output
 //   - declarations: View, ViewMissing, ViewChildren, Registered, Leading, NotLeading, Retract, Flow, *Lease, LeaseGranted
-//   - statements about properties: Eventually, Within, Happened, *Attempt, AttemptEnded
+//   - statements about properties: Eventually, Within, Happened, *Attempt, AttemptEnded, AttemptLeft
 //   - its own operations: *Call, Return
 //   - from a server: Leads, Follows, Applied, Exited, NodeChanged, NodeDeleted, ServiceFact
 //   - from the front end: Dialed, Returned, Fact

@@ -1,0 +1,103 @@
+package programs
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/wire"
+)
+
+// checkEachChild is checkSince for a directory whose children keep changing. It returns a mismatch if the view has been wrong
+// about one and the same child ever since an instant, whatever it has shown of the others.
+func (d *ledger) checkEachChild(view *history.Fact, since clock.Instant) *mismatch {
+	now := d.truth.now()
+	if view.Kind != history.DeclaredChildren || now == nil || now.unknown || d.truth.gaps || d.check(view, now) == nil {
+		return nil
+	}
+	views, changes := d.viewsUpTo(view), changesOfChildren(view, now)
+	first := slices.IndexFunc(views, func(v *history.Fact) bool { return v.At > since })
+	if first == 0 {
+		return nil
+	}
+	if first < 0 {
+		first = len(views)
+	}
+	latest := map[wire.Path]*history.Fact{}
+	for _, change := range changes {
+		latest[change.Path] = change
+	}
+	for i, change := range changes {
+		if change.At > since {
+			break
+		}
+		isRight := func(v *history.Fact) bool { return shows(v, change.Path) != change.Guest.Missing }
+		if latest[change.Path] != change || slices.ContainsFunc(views[first-1:], isRight) {
+			continue
+		}
+		if !mayBeBacklog(views, changes[:i]) {
+			return d.wrongChild(view, change, now)
+		}
+	}
+	return nil
+}
+
+// viewsUpTo returns the different views that a process has declared of a node without a break, oldest first.
+func (d *ledger) viewsUpTo(last *history.Fact) (all []*history.Fact) {
+	for v := last; v != nil; v = d.replaced[v] {
+		all = append(all, v)
+	}
+	slices.Reverse(all)
+	return all
+}
+
+// changesOfChildren returns the creations and deletions of the children that a view is about, oldest first.
+func changesOfChildren(view *history.Fact, t *tree) (all []*history.Fact) {
+	t.lastChange(func(f *history.Fact) bool {
+		if concerns(f, view) && f.Guest.Event != wire.NodeDataChanged {
+			all = append(all, f)
+		}
+		return false
+	})
+	slices.Reverse(all)
+	return all
+}
+
+func shows(view *history.Fact, child wire.Path) bool {
+	_, found := slices.BinarySearch(view.Guest.Children, child.Base())
+	return found
+}
+
+// mayBeBacklog reports whether the views can be explained by some changes alone. A program that works those off in order is
+// only slow, and has not missed the next one.
+func mayBeBacklog(views, changes []*history.Fact) bool {
+	known := map[wire.Path]bool{}
+	for _, f := range changes {
+		known[f.Path] = true
+	}
+	isNewer := func(child wire.Path) bool { return !known[child] }
+	showsNewer := func(v *history.Fact) bool { return slices.ContainsFunc(childrenIn(v), isNewer) }
+	return len(views) <= len(changes)+1 && !slices.ContainsFunc(views, showsNewer)
+}
+
+// wrongChild describes a view that has missed a change. Its shape is that of a view which is wrong in nothing else.
+func (d *ledger) wrongChild(view, missed *history.Fact, t *tree) *mismatch {
+	var names []string
+	for _, f := range t.nodes(view.Path) {
+		if concerns(f, view) && f.Path != missed.Path {
+			names = append(names, f.Path.Base())
+		}
+	}
+	format := "%s still does not see %s, which was created at %s, although its view follows other children"
+	if missed.Guest.Missing {
+		names = append(names, missed.Path.Base())
+		format = "%s still sees %s, which was deleted at %s, although its view follows other children"
+	}
+	slices.Sort(names)
+	alone := *view
+	alone.Guest = &history.Guest{Children: names}
+	m := checkChildren(d, &alone, t)
+	m.text, m.evidence = fmt.Sprintf(format, who(d, view.Client), missed.Path, missed.At), []uint64{missed.Seq}
+	return m
+}

@@ -1,0 +1,49 @@
+//go:build linux
+
+package main_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/engine"
+)
+
+func TestWhatAPythonServiceDeclaresIsCheckedUntilTheEnd(t *testing.T) {
+	t.Parallel()
+	const (
+		cut  = `{"kind":"cut","who":"client 1","at":"4s","for":"3s"}`
+		plan = `{"version":1,"scenario":"program","seed":"1","servers":3,"clients":2,"duration":"10s","session_timeout":"4s",` +
+			`"follow_sessions":true,"await_progress":true,"faults":[%s],"ops":[],"engine":%d}`
+	)
+	for _, c := range []struct{ mistake, fault, says string }{
+		{"ceases", cut, "no such call has followed"},
+		{"hangs", cut, "has not returned by"},
+		{"returns", cut, "gave up its view of /a"},
+		{"starves", "", "undisturbed turns took at most"},
+		{"nests", "", "its inner release was at"},
+		{"is_refused", cut, "although ZooKeeper has answered the call"},
+		{"recovers", cut, ""},
+	} {
+		t.Run(c.mistake, func(t *testing.T) {
+			t.Parallel()
+			l := enterLibrary(t, []string{"/usr/lib/python3/dist-packages/kazoo"}, "python3", "-c", contents(t, "testdata/silent_service.py"), c.mistake)
+			if l == nil {
+				return
+			}
+			require.NoError(t, os.WriteFile(filepath.Join(l.dir, "p.json"), fmt.Appendf(nil, plan, c.fault, engine.Latest), 0o666))
+			r := l.zoobreak("replay", "--strict", "p.json")
+			require.Zero(t, r.code, r.out+r.err)
+			if c.says == "" {
+				assert.NotContains(t, r.out+r.err, "may be a bug")
+			} else {
+				assert.Contains(t, r.out+r.err, c.says)
+			}
+		})
+	}
+}

@@ -1,0 +1,102 @@
+package properties
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+)
+
+// Healthy is a clause that says what the history shows about a healthy time.
+const Healthy = "no fault lasted, all processes were connected, and no abandoned session lived"
+
+// Health has the times in which the history shows that nothing was wrong, although the recovery time may not have been over.
+// Each begins held.ReplyTime after the last trouble.
+type Health struct{ periods periods }
+
+// HealthOf needs the traffic of all services, so it finds no such time if a program uses another than ZooKeeper.
+// Nor does it if the test has asked for a longer recovery than the usual one.
+func HealthOf(x *held.Index) Health {
+	end := endOfWait(x.Log)
+	if end == nil || !usesOnlyZooKeeper(x) || end.Guest.Wait.Recovery > end.Guest.Wait.Stay {
+		return Health{}
+	}
+	trouble := disturbances(x.Log, end)
+	for _, f := range x.Faults() {
+		p := period{f.On.At, min(f.Felt, end.Guest.Wait.Since)}
+		if f.Is("redeploy", "restore") { // the nodes that a call needs may be gone for good
+			p.to = end.At
+		}
+		trouble = append(trouble, p)
+	}
+	for _, f := range x.Delays() {
+		trouble = append(trouble, period{f.At, f.At.Add(f.Guest.Delay.For)})
+	}
+	for _, p := range x.Processes {
+		trouble = append(trouble, disconnections(x, p, end.At)...)
+	}
+	for i := range trouble {
+		trouble[i].to = min(trouble[i].to, end.At).Add(held.ReplyTime)
+	}
+	return Health{trouble.gaps(period{0, end.At})}
+}
+
+// Around returns when the healthy time began that includes all of a period, if there is one.
+func (h Health) Around(from, to clock.Instant) (since clock.Instant, found bool) {
+	for _, p := range h.periods {
+		if p.from <= from && to <= p.to {
+			return p.from, true
+		}
+	}
+	return 0, false
+}
+
+func usesOnlyZooKeeper(x *held.Index) bool {
+	dialsAnother := func(f history.Fact) bool { return f.Kind == history.Dialed && f.Guest != nil && !f.Guest.ZooKeeper }
+	return x.ZooKeeper && !x.GuestServers && !slices.ContainsFunc(x.Facts, dialsAnother)
+}
+
+// disconnections returns the times in which a process had no connection, or had a session without one.
+// A connection counts only until the last message that arrived on it.
+func disconnections(x *held.Index, p *held.Process, end clock.Instant) (all periods) {
+	sessions := x.Sessions(p.Client)
+	if len(sessions)+len(p.Dials) == 0 {
+		return nil
+	}
+	var connected periods
+	for _, s := range sessions {
+		var own periods
+		for _, hello := range s.Handshakes {
+			if hello.Detail != nil {
+				own = append(own, period{hello.ReturnAt, hello.Detail.HeardAt})
+			}
+		}
+		if len(own) == 0 {
+			continue
+		}
+		life := period{own[0].from, end}
+		if s.Closed != nil {
+			life.to = s.Closed.At
+		}
+		all, connected = append(all, own.gaps(life)...), append(connected, own...)
+	}
+	if p.Returned != nil {
+		end = p.Returned.At
+	}
+	return append(all, connected.gaps(period{0, end})...)
+}
+
+// unexcused returns the times in which no fault excuses a failure or a delay. They may overlap.
+func unexcused(log *history.Log) periods {
+	x, end := held.Of(log), endOfWait(log)
+	if end == nil {
+		if faults := x.Faults(); len(faults) > 0 {
+			return periods{{0, faults[0].On.At}}
+		}
+		return periods{{0, x.StoppedAt()}}
+	}
+	calm := calmPeriods(log, end)
+	calm[len(calm)-1].to = end.At
+	return append(calm, HealthOf(x).periods...)
+}

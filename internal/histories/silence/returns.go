@@ -1,0 +1,145 @@
+package silence
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/held"
+)
+
+const (
+	returnsShape    = "the program returns after an error"
+	returnsHeadline = "Program returns after an error"
+	returnsInnocent = "the end of its work"
+)
+
+// duty is a view or a registration that one incarnation had not retracted when it returned, or when all were told to stop.
+type duty struct {
+	declared *history.Fact
+	returned *history.Fact // nil if it stayed
+}
+
+func (d duty) isLike(o duty) bool {
+	return d.declared.Kind == o.declared.Kind && d.declared.Path == o.declared.Path
+}
+
+// returnsAfterErrors returns the programs that have left a duty at an error. One whose peer has returned without any has
+// probably finished its work too.
+func returnsAfterErrors(x *held.Index) (all []Suspect) {
+	duties := dutiesOf(x)
+	for _, d := range duties {
+		if d.returned == nil || hasFailedOrRestarted(x, d.returned) {
+			continue
+		}
+		stays := func(o duty) bool { return o.isLike(d) && o.returned == nil }
+		hasFinished := func(o duty) bool { return o.isLike(d) && o.returned != nil && lastError(x, o.returned, true) == nil }
+		err := lastError(x, d.returned, slices.ContainsFunc(duties, stays))
+		if err == nil || slices.ContainsFunc(duties, hasFinished) {
+			continue
+		}
+		rule, what := programs.ViewConverges, "its view of"
+		if d.declared.Kind == history.DeclaredRegistered {
+			rule, what = programs.RegisteredOnce, "its registration at"
+		}
+		s := newSuspect(rule, returnsShape, d.declared.Client, d.declared.Seq, err.position, d.returned.Seq)
+		s.Headline, s.Innocent = returnsHeadline, returnsInnocent
+		s.Message = fmt.Sprintf("%s returned at %s, before it was told to stop, and so gave up %s %s; at %s %s",
+			x.HostName(s.Process), d.returned.At, what, d.declared.Path, err.at, err.text)
+		s.Detail = "If the program is meant to end there, let it retract the declaration first.\n"
+		all = append(all, s)
+	}
+	return all
+}
+
+// dutiesOf looks only at the time before the first request to stop. Nobody with a declaration is stopped sooner than the
+// others, except at a quiet end.
+func dutiesOf(x *held.Index) (all []duty) {
+	for i := 0; i < len(x.Facts) && x.Facts[i].At < x.StoppedAt() && x.Facts[i].Kind != factkind.RivalsStopped; i++ {
+		f := &x.Facts[i]
+		isOwn := func(d duty) bool { return d.returned == nil && d.declared.Client == f.Client }
+		switch f.Kind {
+		case history.DeclaredData, history.DeclaredChildren, history.DeclaredRegistered:
+			all = slices.DeleteFunc(all, func(d duty) bool { return isOwn(d) && d.isLike(duty{declared: f}) })
+			all = append(all, duty{declared: f})
+		case history.Retracted:
+			all = slices.DeleteFunc(all, func(d duty) bool { return isOwn(d) && d.declared.Path == f.Path })
+		case history.ClientStopped, history.Stopped:
+			all = slices.DeleteFunc(all, isOwn)
+		case history.Returned:
+			for k := range all {
+				if isOwn(all[k]) {
+					all[k].returned = f
+				}
+			}
+		}
+	}
+	return all
+}
+
+// hasFailedOrRestarted reports whether the end of a program is in the ledger anyway, or was not its last.
+func hasFailedOrRestarted(x *held.Index, exit *history.Fact) bool {
+	return slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
+		failed := f.Kind == history.ProcessFailed && exit.At.Sub(f.At).Abs() <= held.Recently
+		return f.Client == exit.Client && (failed || f.Kind == history.ClientStarted && f.Seq > exit.Seq)
+	})
+}
+
+// failure is an error that a program has got.
+type failure struct {
+	position uint64
+	at       clock.Instant
+	text     string
+}
+
+// lastError returns the error that shortly preceded a return, or nil if there was none or the program worked on after it.
+// A library tries to connect throughout an outage, whatever its program does, so those errors count only if broad is set.
+func lastError(x *held.Index, exit *history.Fact, broad bool) (last *failure) {
+	limit := held.Reaction
+	if broad {
+		limit = held.Recently
+	}
+	for _, f := range failuresOf(x, exit, limit, broad) {
+		if last == nil || f.at >= last.at {
+			last = &f
+		}
+	}
+	works := func(op *history.Op) bool {
+		return op.CallAt > last.at && op.Status == history.OK && held.IsAboutNode(op) && !held.IsDelete(op)
+	}
+	if last == nil || slices.ContainsFunc(x.Requests(exit.Client, 0, exit.Seq), works) {
+		return nil
+	}
+	return last
+}
+
+// failuresOf returns those of a program in the last part of its life.
+func failuresOf(x *held.Index, exit *history.Fact, within time.Duration, ofConnects bool) (all []failure) {
+	add := func(position uint64, at clock.Instant, text string) {
+		if at <= exit.At && exit.At.Sub(at) <= within {
+			all = append(all, failure{position, at, text})
+		}
+	}
+	for _, op := range x.Requests(exit.Client, 0, exit.Seq) {
+		switch isLost := op.Status == history.Unknown && op.Return < exit.Seq; {
+		case held.IsHandshake(op) && op.Status == history.Fail:
+			add(op.Call, op.ReturnAt, "it had learned that its session had expired")
+		case isLost && (held.IsAboutNode(op) || held.IsMulti(op) || ofConnects && held.IsHandshake(op)):
+			add(op.Call, op.ReturnAt, "the connection had broken during its "+op.Name)
+		}
+	}
+	for i := 0; x.Facts[i].Seq < exit.Seq; i++ {
+		switch f := &x.Facts[i]; {
+		case f.Client != exit.Client || f.Guest == nil:
+		case f.Kind == factkind.AttemptFailed:
+			add(f.Seq, f.At, "a call had failed: "+oneLine(f.Guest.Error))
+		case f.Kind == history.Dialed && f.Guest.Error != "" && ofConnects:
+			add(f.Seq, f.At, "a dial had failed: "+oneLine(f.Guest.Error))
+		}
+	}
+	return all
+}
