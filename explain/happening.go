@@ -78,6 +78,8 @@ func example(k fault.Info) fault.Clause {
 	switch {
 	case k.Kind == fault.Hold, k.Kind == fault.QuietEnd:
 		c.Who, c.On, c.Nth = fault.It(), fault.OnRacing, 1
+	case k.Kind == fault.Stop:
+		c.Who, c.On, c.Request, c.Nth, c.With = fault.It(), fault.OnReply, "exists:/leader=own", 1, "reset+cut+expire"
 	case k.Kind == fault.SlowThread:
 		c.Who, c.Point, c.Visit = fault.Client(1), "Gate.pass:monitor", 1
 	case k.Kind == fault.LostReply:

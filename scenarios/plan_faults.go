@@ -49,6 +49,7 @@ func (s *Scenario) describe(system *patterns.System, p *Plan) *patterns.System {
 	asked := private.Of(s).Settings
 	system.Thorough, system.Threads = asked.Has(settings.Thorough), asked.Has(settings.Threads)
 	system.PausesClients = asked.Has(settings.Pauses) && !p.GuestServers
+	system.KillsClients = asked.Has(settings.Kills) && !p.GuestServers
 	system.LostReplies = s.losesReplies()
 	if system.Threads || system.Thorough {
 		system.Threaded = s.threadedHosts(p)

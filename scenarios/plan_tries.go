@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/scenarios/internal/aim"
@@ -153,6 +155,8 @@ func (s *Scenario) hasLeaderPattern() bool {
 // observing says what the run of a plan observes.
 func (s *Scenario) observing(p *Plan, o observer) runner.Observing {
 	observing := runner.Observing{Report: o.Report, Unguarded: o.Fully && s.aimsAtRequests(p), WarmUp: o.Fully && s.mayBranchWarm(p)}
+	observing.Steps = observing.Unguarded && private.Of(s).Settings.Has(settings.Thorough)
+	observing.StepsUntil = patterns.LatestStop(s.Duration)
 	observing.Writes = o.Fully && s.losesReplies()
 	if o.Fully && s.aimsTriggers(p) {
 		observing.Triggers, observing.ServersFrom = aim.Triggers(p.Servers, p.GuestServers, len(s.Roles) > 0), s.Faults.From

@@ -263,7 +263,7 @@ func (s *Scenario) admitToClients(kind systemKind, c fault.Clause) error {
 	}
 	switch {
 	case len(kinds) == 0 || !c.NeedsOwnClient() || c.Kind == fault.SlowThread:
-	case c.Kind != fault.Pause && c.Kind != fault.SlowCPU && !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(defaults.ClockKinds, c.Kind):
+	case !slices.Contains([]fault.Kind{fault.Pause, fault.SlowCPU, fault.Stop}, c.Kind) && !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(defaults.ClockKinds, c.Kind):
 		return fmt.Errorf("%s cannot happen to the clients of scenario %s: they are guests, which can only be paused, slowed, killed, or given network and clock faults", c.Kind, s.Name)
 	case !kinds.Controlled():
 		return fmt.Errorf("%s can happen to the clients of scenario %s only under zoobreak test: they are guests, and the stock Go runtime can neither pause them nor change their clocks", c.Kind, s.Name)

@@ -64,7 +64,7 @@ func (s *Scenario) LimitRestarts(p *Plan) {
 	for s.admitIncarnations(p) != nil {
 		var restarts, timed []int
 		for i, c := range p.Faults {
-			if !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(defaults.DiskErrorKinds, c.Kind) {
+			if !crashes(c) && !slices.ContainsFunc(c.Parts(), crashes) && !slices.Contains(defaults.DiskErrorKinds, c.Kind) {
 				continue
 			}
 			if restarts = append(restarts, i); !c.AtCrashPoint() {
@@ -81,6 +81,8 @@ func (s *Scenario) LimitRestarts(p *Plan) {
 		p.Faults = append(append([]fault.Clause{}, p.Faults[:i]...), p.Faults[i+1:]...) // other plans may share the array
 	}
 }
+
+func crashes(c fault.Clause) bool { return slices.Contains(patterns.CrashKinds, c.Kind) }
 
 // admitIncarnations refuses a plan that may restart guests more often than their kind has room for.
 func (s *Scenario) admitIncarnations(p *Plan) error {
@@ -103,6 +105,13 @@ func (s *Scenario) incarnations(p *Plan, k *resolved.Kind) (n int) {
 		n = servers*(1+sim.MaxRestarts) + 1 // and the probe
 	}
 	for _, c := range p.Faults {
+		for _, part := range c.Parts() {
+			if crashes(part) && part.Who.Kind == "rivals" {
+				n += clients
+			} else if crashes(part) {
+				n += min(clients, 1)
+			}
+		}
 		if c.NeedsOwnClient() && slices.Contains(patterns.CrashKinds, c.Kind) {
 			n += min(clients, 1)
 		} else if slices.Contains(patterns.CrashKinds, c.Kind) || slices.Contains(defaults.DiskErrorKinds, c.Kind) || c.Kind.Damages() {

@@ -10,6 +10,7 @@ import (
 type weakening struct {
 	who                                         fault.Who // the new target, if that changes
 	on, of, lasts, extra, shift, percent, width bool
+	parts                                       [3]string // those that are left of a stop, if they change
 }
 
 func weakeningOf(from, to fault.Clause) weakening {
@@ -19,6 +20,9 @@ func weakeningOf(from, to fault.Clause) weakening {
 	}
 	if from.Who != to.Who {
 		w.who = to.Who
+	}
+	if parts := [3]string{to.With, to.Rival, to.Rivals}; parts != [3]string{from.With, from.Rival, from.Rivals} {
+		w.parts = parts
 	}
 	return w
 }

@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -20,7 +22,8 @@ func (w *World) sent(from, to *simnet.Host) {
 
 // comesWithReply reports whether a clause resets the connections of the client whose reply has triggered it.
 func comesWithReply(c fault.Clause, it fault.End) bool {
-	return c.Kind == fault.Reset && c.On == fault.OnReply && (c.Who == fault.It() || c.Who == fault.Client(it.Index))
+	resets := c.Kind == fault.Reset || slices.Contains(c.Parts(), fault.Clause{Kind: fault.Reset, Who: fault.It()})
+	return resets && c.On == fault.OnReply && (c.Who == fault.It() || c.Who == fault.Client(it.Index))
 }
 
 // ResetsWithReply reports whether the reply that a client has just received triggered a reset of its connections. The

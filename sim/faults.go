@@ -26,6 +26,7 @@ const (
 func (w *World) Arm(clauses []fault.Clause) {
 	w.armedAt, w.ledger = w.Kernel.Now(), fault.NewLedger(clauses)
 	w.waiting = newWaiting(clauses)
+	w.waiting.beginNow = w.begin
 	for i, c := range clauses {
 		w.scheduleBackup(w.ledger[i])
 		if !c.Waits() && c.Kind != fault.SlowThread && c.Kind != fault.LostReply { // guests carry these out themselves
@@ -174,6 +175,9 @@ func (w *World) EndFaults() {
 	w.notify(supervisor.FaultsEnded, 0)
 	for _, i := range slices.Sorted(maps.Keys(w.active)) {
 		w.lift(i)
+	}
+	for i := range w.activeParts {
+		w.endPart(i)
 	}
 	for _, p := range w.servers {
 		w.bringBack(p)

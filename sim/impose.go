@@ -83,6 +83,8 @@ func (w *World) impose(i int) (lift func(), ok bool) {
 		do = brokeInside(m)
 	}
 	switch {
+	case o.Kind == fault.Stop:
+		return w.stop(o)
 	case strikes[o.Kind] != nil:
 		return w.strike(o)
 	case do == nil:

@@ -22,6 +22,8 @@ type waiting struct {
 
 	broken map[int]recorded.PartialMessage // by clause: the message inside which it has broken a connection
 	terms  terms
+
+	beginNow func(clause int) // World.begin, which the table of imposers must not reach by name: that is a cycle
 }
 
 func newWaiting(clauses []fault.Clause) waiting {
@@ -136,7 +138,7 @@ func (w *World) compareApplied(server int, f history.Fact) {
 }
 
 // happened counts an event, and begins the clauses for which it was the one they waited
-// for, in an event of their own at this instant.
+// for, in an event of their own at this instant. A stop begins at once.
 func (w *World) happened(on string, it fault.End) {
 	if on == fault.OnAcquire && w.awaitsHolder() {
 		w.termBegan(it.Index)
@@ -152,7 +154,11 @@ func (w *World) happened(on string, it fault.End) {
 			if comesWithReply(e.Clause, it) {
 				w.waiting.resets[it.Index] = w.Kernel.Now()
 			}
-			w.Kernel.At(w.Kernel.Now(), w.actor, faultBegins, uint64(i))
+			if e.Clause.Kind == fault.Stop {
+				w.waiting.beginNow(i)
+			} else {
+				w.Kernel.At(w.Kernel.Now(), w.actor, faultBegins, uint64(i))
+			}
 		}
 	}
 }

@@ -128,6 +128,7 @@ type World struct {
 	scaledEnd   clock.Instant
 	armedAt     clock.Instant
 	actions     map[fault.Kind]Action
+	activeParts []func() // end the parts of stops; nil where that has happened
 	steps       []func() // of custom faults, in the order in which they were asked for
 	actor       kernel.Actor
 	leader      int  // the server that last became leader

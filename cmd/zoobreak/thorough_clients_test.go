@@ -46,7 +46,7 @@ while True:
         print("zoobreak: released", flush=True)
     time.sleep(1)`
 	_, zoobreak := programsIn(t, map[string]string{"a.py": program})
-	r := zoobreak("hunt", "-v", "--seeds=1..10", "--with=thorough,pauses", "--without=expire,reset", "--clients=2", "--workers=1", "--shrink=0",
+	r := zoobreak("hunt", "-v", "--seeds=1..10", "--with=thorough,pauses", "--without=expire,reset,stop", "--clients=2", "--workers=1", "--shrink=0",
 		"--", "/usr/bin/python3", "a.py")
 	require.Equal(t, 1, r.code, r.out+r.err)
 	require.Regexp(t, `(?s)ME-belief \[limitation\].*Fault patterns: paused-holder`, r.out)

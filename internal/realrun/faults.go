@@ -15,6 +15,7 @@ var (
 	fromOutside = []fault.Kind{
 		fault.Kill, fault.Restart, fault.PowerLoss, fault.Pause, fault.Isolate, fault.Cut, fault.OneWay, fault.Halves, fault.Bridge, fault.Ring,
 		fault.Scatter, fault.SlowLink, fault.Throttle, fault.Refuse, fault.HalfOpen, fault.Reset, fault.Expire, fault.Hold, fault.QuietEnd,
+		fault.Stop,
 	}
 	// ofReplicas are the triggers that one server of Apache's does not have.
 	ofReplicas = []string{fault.OnUnsynced, fault.OnLogged, fault.OnUnapplied, fault.OnRestored, fault.OnOutdated}

@@ -23,7 +23,8 @@ type Clause struct {
 	Of  Who    `json:"of,omitzero"`
 	// Request narrows OnRequest, OnReplying, OnReply or a hold to one class of ZooKeeper requests: an operation with the shape of its
 	// path, as in "delete:/lock/*", or "#3" for the third class that appears in the run. A Reset of that client then always
-	// loses the request at OnRequest, and the reply at OnReplying.
+	// loses the request at OnRequest, and the reply at OnReplying. Except for a hold, it can also be a step: a class with the reply
+	// that led to it, as in "exists:/lock=own;delete:/lock".
 	Request string `json:"request,omitempty"`
 	// Before, if set, is when the fault stops waiting for its trigger. It counts like At.
 	Before clock.Span `json:"before,omitempty"`
@@ -54,6 +55,13 @@ type Clause struct {
 	// They also name the write of a LostReply.
 	Point string `json:"point,omitempty"`
 	Visit int    `json:"visit,omitempty"`
+
+	// With, Rival and Rivals are the parts of a Stop, as kinds that are joined by "+". They happen to the stopped client, to the other
+	// client that has written last, and to all other clients. Those of the rivals begin After the trigger.
+	With   string     `json:"with,omitempty"`
+	Rival  string     `json:"rival,omitempty"`
+	Rivals string     `json:"rivals,omitempty"`
+	After  clock.Span `json:"after,omitempty"`
 
 	// Pattern names the pattern or the strategy that drew the fault; a custom fault has none. It changes no event of a run, and
 	// is no part of the text form.
@@ -110,7 +118,7 @@ func (c Clause) Validate() error {
 	if err := c.validateTrigger(); err != nil {
 		return err
 	}
-	if err := cmp.Or(c.validateCrashPoint(), c.validateSide(), c.validateSlowThread(), c.validateLostReply()); err != nil {
+	if err := cmp.Or(c.validateCrashPoint(), c.validateSide(), c.validateSlowThread(), c.validateLostReply(), c.validateStop()); err != nil {
 		return err
 	}
 	if e, _ := event(c.On); c.Who.Kind == "it" && e.By&i.Can == 0 {
@@ -165,6 +173,9 @@ func (i Info) admitParams(c Clause) error {
 	if c.Kind == Reset { // a time is optional, and makes it one-sided
 		says &^= Time
 	}
+	if c.Kind == Stop && !c.needsTime() {
+		says |= Time
+	}
 	if c.Kind == SlowThread { // see validateSlowThread
 		says &^= Percent
 	}
@@ -196,5 +207,9 @@ func (i Info) admitParams(c Clause) error {
 func (c Clause) NeedsOwnClient() bool {
 	i, _ := Describe(c.Kind)
 	e, _ := event(c.On)
+	for _, p := range c.Parts() {
+		part, _ := Describe(p.Kind)
+		i.Can |= part.Can & Own
+	}
 	return i.Can&Own != 0 && (c.Who.Kind == "client" || c.Who.Kind == "it" && (e.By == AClient || c.Of.Kind == "client"))
 }

@@ -24,6 +24,7 @@ var optional = []Info{
 	{QuietEnd, "for guests: a hold during which the other clients are stopped, so that none wakes the held one", AClient, Time},
 	{SlowThread, "opt-in: one thread of a guest is late by some milliseconds, while its others run", AServer | AClient | Own, Delay},
 	{LostReply, "opt-in: in an existing test, a write to ZooKeeper takes effect and its reply is lost", AClient, 0},
+	{Stop, "for guests: a client is caught at a step of its requests, while sessions end or processes restart", AClient, Time},
 }
 
 // Optional lists the kinds that need guests, or clients of ZooKeeper. Kinds leaves them out, so that a menu made from it keeps its seeds.

@@ -27,6 +27,12 @@ func (c Clause) Simpler(servers int) (all []Clause) {
 	for _, w := range c.Who.simpler(servers) {
 		add(func(d *Clause) { d.Who = w })
 	}
+	for _, fewer := range c.fewerParts() {
+		add(func(d *Clause) { *d = fewer })
+	}
+	if c.Kind == Stop {
+		add(func(d *Clause) { d.For, d.Scaled, d.AtMost = 0, false, 0 })
+	}
 	if c.Waits() {
 		add(func(d *Clause) { d.On, d.Of, d.Nth, d.Request = "", Who{}, 0, "" })
 		add(func(d *Clause) { d.Of = Who{} })

@@ -59,7 +59,7 @@ func (c Clause) String() string {
 	if c.UntilIdle {
 		s += " until idle"
 	}
-	return s + " " + string(c.Kind) + " " + c.Who.String() + c.params()
+	return s + " " + string(c.Kind) + " " + c.Who.String() + c.params() + c.partsText()
 }
 
 func (c Clause) params() (s string) {
@@ -149,6 +149,10 @@ func (p *parser) clause() {
 	if visit, ok := p.after("visit"); ok {
 		p.c.Visit = p.count(visit)
 	}
+	p.c.With, _ = p.after("with")
+	p.c.Rival, _ = p.after("rival")
+	p.c.Rivals, _ = p.after("rivals")
+	p.span("after", &p.c.After)
 }
 
 func (p *parser) word() (string, bool) {

@@ -37,6 +37,8 @@ type Observer struct {
 	line    line
 	held    bool // a holder was inferred
 
+	steps *steps // nil unless FollowSteps was called
+
 	sent   []classified
 	lostAt map[history.Handle]string // the event at which a fault has lost a request
 }
@@ -50,10 +52,11 @@ func (o *Observer) Tap(client int, recorder socket.Tap) socket.LossyTap {
 }
 
 // report counts an event of a request, and reports whether it has triggered a reset of that client. In the ledger, and so in
-// the history, a fault that is triggered gets the name of the class in place of its number. A follow-up keeps its selector,
-// because its class has other requests too.
+// the history, a fault that is triggered gets the name of the class in place of its number. A follow-up or a step keeps its
+// selector, because its class has other requests too.
 func (o *Observer) report(client int, event string, r request) (reset bool) {
 	var waiting []*fault.Entry
+	r.selectors = o.withSteps(r, event)
 	for _, e := range o.Faults.Ledger() {
 		if e.Seen < e.Clause.Nth && e.Clause.On == event && slices.Contains(r.selectors, e.Clause.Request) {
 			waiting = append(waiting, e)
@@ -67,14 +70,15 @@ func (o *Observer) report(client int, event string, r request) (reset bool) {
 	}
 	for _, e := range waiting {
 		if e.Seen == e.Clause.Nth {
-			if IsNumbered(e.Clause.Request) && !o.Classes.WordsBesideIDsStay {
+			keepsSelector := isFollowUp(e.Clause.Request) || IsStep(e.Clause.Request) || e.Clause.Kind == fault.Stop
+			if IsNumbered(e.Clause.Request) && !keepsSelector && !o.Classes.WordsBesideIDsStay {
 				o.numbers = append(o.numbers, numbered{e, e.Clause.Request, r.class})
 			}
-			if !isFollowUp(e.Clause.Request) {
+			if !keepsSelector {
 				e.Clause.Request, o.named[r.class.Name] = r.class.Name, r.class
 			}
 			hitsClient := e.Clause.Who == fault.It() || e.Clause.Who == fault.Client(client)
-			reset = reset || hitsClient && e.Clause.Kind == fault.Reset
+			reset = reset || hitsClient && resetsAtOnce(e.Clause)
 		}
 	}
 	if reset {
@@ -119,6 +123,8 @@ type connection struct {
 	pending           []request
 	lost              bool
 	reactsUntil       clock.Instant // a write before this is a Reaction
+	session           int64         // known only if the observer follows steps
+	recovery          recovery
 }
 
 // request is one that has no reply yet.
@@ -127,6 +133,7 @@ type request struct {
 	xid       int32
 	class     *Class
 	selectors []string
+	move      *move // nil unless the observer follows steps
 }
 
 func (c *connection) Lost() bool { return c.lost }
@@ -142,7 +149,8 @@ func (c *connection) Sent(at clock.Instant, b []byte) {
 		}
 		if class, selectors := c.o.Classes.Of(c.client, &sent[0]); class != nil {
 			selectors = append(selectors, c.followUps(at, class, &sent[0])...)
-			r := request{history.Handle(i), log.Ops[i].Xid, class, selectors}
+			r := request{op: history.Handle(i), xid: log.Ops[i].Xid, class: class, selectors: selectors}
+			r.move = c.moved(at, r, &sent[0])
 			c.pending = append(c.pending, r)
 			c.o.sent = append(c.o.sent, classified{r.op, class})
 			c.lost = c.o.report(c.client, fault.OnRequest, r)
@@ -174,6 +182,7 @@ func (c *connection) Got(at clock.Instant, b []byte) {
 	}
 	c.recorder.Got(at, b)
 	for _, r := range answered {
+		c.delivered(at, r.move)
 		c.o.report(c.client, fault.OnReply, r)
 		if waiter := c.o.line.answered(&c.o.Log.Ops[r.op]); waiter != 0 {
 			c.o.Faults.ClientDid(waiter, fault.OnWaiting)
@@ -191,12 +200,14 @@ func (c *connection) arriving(at clock.Instant, b []byte) (answered []request) {
 		}
 		if !c.greeted {
 			c.greeted = true
+			c.welcomed(at, frame)
 			continue
 		}
 		header := wire.DecodeReplyHeader(wire.NewDecoder(frame))
 		switch header.Xid {
 		case wire.XidNotification:
 			c.reactsUntil = at.Add(reactionTime)
+			c.notified(at)
 			c.o.line.woken(c.client)
 		case wire.XidPing:
 			c.o.pinged(c.client)
@@ -207,6 +218,9 @@ func (c *connection) arriving(at clock.Instant, b []byte) (answered []request) {
 		}
 		r, class := c.pending[i], c.pending[i].class
 		answered, class.answered = append(answered, r), true
+		if r.move != nil {
+			r.move.result = c.resultOf(r.move.code, header, frame)
+		}
 		class.refused = header.Err != wire.OK
 		c.pending = slices.Delete(c.pending, i, i+1)
 		if header.Err == wire.OK && class.writes {

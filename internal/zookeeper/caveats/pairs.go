@@ -32,7 +32,7 @@ const mostTargets = 200
 
 func (p Pairs) add(target string, n int, caveats ...string) {
 	if p[target] == nil {
-		if len(p) >= mostTargets {
+		if p.countLike(target) >= mostTargets {
 			return
 		}
 		p[target] = map[string]int{}
@@ -40,6 +40,16 @@ func (p Pairs) add(target string, n int, caveats ...string) {
 	for _, c := range caveats {
 		p[target][c] += n
 	}
+}
+
+// countLike counts the places of stops apart from the other targets, so that they take no room from those.
+func (p Pairs) countLike(target string) (n int) {
+	for other := range p { //tidy:order-free it counts
+		if isStopTarget(other) == isStopTarget(target) {
+			n++
+		}
+	}
+	return n
 }
 
 // Classes returns the names of the classes of requests that write, and of the others. Those whose paths vary come first,
@@ -51,7 +61,7 @@ func (p Pairs) Classes() (writing, reading []string) {
 	for _, target := range append(varying, slices.DeleteFunc(all, func(name string) bool { return !constant(name) })...) {
 		operation, _, _ := strings.Cut(operationsOf(target)[0], ":")
 		switch code, _ := wire.ParseOpCode(operation); {
-		case target == holder || target == waiter || isFollowUp(target):
+		case target == holder || target == waiter || isFollowUp(target) || isStopTarget(target):
 		case slices.Contains(writes, code):
 			writing = append(writing, target)
 		default:
@@ -85,7 +95,7 @@ func (o *Observer) Pairs(log *history.Log, session func(client int) time.Duratio
 	}
 	for _, s := range log.FaultSpans() {
 		target := targetOf(s.On.Fault)
-		if target == "" || s.On.Hosts == nil || len(s.On.Hosts.Clients) != 1 {
+		if target == "" || IsStep(target) || s.On.Hosts == nil || len(s.On.Hosts.Clients) != 1 {
 			continue
 		}
 		if c := o.named[target]; c != nil {
@@ -95,6 +105,7 @@ func (o *Observer) Pairs(log *history.Log, session func(client int) time.Duratio
 			p.add(target, 1, caveat)
 		}
 	}
+	p.addStops(o.Faults.Ledger())
 	return p
 }
 
@@ -157,7 +168,7 @@ func Sum(sum, more Pairs) Pairs {
 // Count returns how many pairs have fired, and a line for each target of the others.
 func Count(p Pairs) (fired, all int, others []string) {
 	for _, target := range slices.Sorted(maps.Keys(p)) {
-		if p.isRenamed(target) {
+		if isStopTarget(target) || p.isRenamed(target) {
 			continue
 		}
 		missed := slices.DeleteFunc(slices.Sorted(maps.Keys(p[target])), func(c string) bool { return p[target][c] > 0 })
@@ -170,8 +181,16 @@ func Count(p Pairs) (fired, all int, others []string) {
 	return fired, all, others
 }
 
-// Lines says how many pairs have fired, and with verbose which have not. It returns nothing if no fault was aimed.
+// Lines says how many pairs have fired. With verbose it says which have not, and where clients were stopped. It returns
+// nothing if no fault was aimed.
 func Lines(p Pairs, verbose bool) []string {
+	if verbose {
+		return append(pairLines(p, true), stopLines(p)...)
+	}
+	return pairLines(p, false)
+}
+
+func pairLines(p Pairs, verbose bool) []string {
 	fired, all, others := Count(p)
 	line := fmt.Sprintf("Aimed faults: tried %d of %d ways to disturb a request, a holder or a waiter", fired, all)
 	switch {

@@ -9,7 +9,7 @@ import (
 )
 
 // needConnection are the default faults that cannot fire without one.
-var needConnection = []fault.Kind{fault.Reset, fault.Expire, fault.Hold, fault.QuietEnd, fault.Stall}
+var needConnection = []fault.Kind{fault.Reset, fault.Expire, fault.Hold, fault.QuietEnd, fault.Stall, fault.Stop}
 
 // ExcuseUnconnected is for a run in which none of the user's programs tried to connect, as with a file lock. The default
 // faults of connections had no target there, so it counts them as not planned, and says so. The user's own list of kinds

@@ -31,7 +31,11 @@ type Limits struct {
 // apply shortens a fault to the limits, and reports whether it can begin within them.
 func (l Limits) apply(c fault.Clause) (_ fault.Clause, possible bool) {
 	if l.Until > 0 && c.Waits() {
-		c.Before = min(cmp.Or(c.Before, l.Until), l.Until)
+		latest := l.Until - lastPart(c)
+		if latest <= 0 || latest < c.At {
+			return c, false
+		}
+		c.Before = min(cmp.Or(c.Before, latest), latest)
 	}
 	if l.LongestOutage > 0 {
 		c.For = min(c.For, l.LongestOutage)
@@ -40,6 +44,14 @@ func (l Limits) apply(c fault.Clause) (_ fault.Clause, possible bool) {
 		}
 	}
 	return c, l.Until == 0 || c.At <= l.Until
+}
+
+// lastPart returns how long after its trigger the last part of a stop begins.
+func lastPart(c fault.Clause) (after clock.Span) {
+	for _, p := range c.Parts() {
+		after = max(after, p.At)
+	}
+	return after
 }
 
 // Hosts are numbers of servers and of clients.
@@ -62,7 +74,8 @@ func (g Gate) Pass(seed uint64, faults []fault.Clause) []fault.Clause {
 }
 
 func (g Gate) allows(c fault.Clause) bool {
-	if slices.Contains(g.Excluded, c.Kind) {
+	isExcluded := func(c fault.Clause) bool { return slices.Contains(g.Excluded, c.Kind) }
+	if isExcluded(c) || slices.ContainsFunc(c.Parts(), isExcluded) {
 		return false
 	}
 	if slices.Contains(g.Kinds, c.Kind) || slices.Contains(g.Actions, c.Kind) {

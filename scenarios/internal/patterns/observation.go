@@ -33,6 +33,12 @@ type Observation struct {
 	Uses     []caveats.Use `json:"uses,omitempty"`
 	Recovery []caveats.Use `json:"recovery,omitempty"`
 
+	// Only the pattern stops aims by these, and only its runs and the observing runs of a thorough hunt have them.
+	Steps    []caveats.Step `json:"steps,omitempty"`
+	Stops    []Stopped      `json:"stops,omitempty"`
+	Revealed []caveats.Step `json:"revealed,omitempty"` // the steps that only earlier runs with faults have had
+	Descent  *Descent       `json:"descent,omitempty"`
+
 	// ZooKeeperUsers are the user's servers that have dialed ZooKeeper.
 	ZooKeeperUsers []int `json:"zookeeper_users,omitempty"`
 	// Warm is when the clients had done most of the work of a costly start, or 0. StartOnly names the classes without a later request.
@@ -45,10 +51,11 @@ type Observation struct {
 	Timetable caveats.Timetable `json:"-"`
 }
 
-// With returns the observation together with the classes that only another run had.
+// With returns the observation together with the classes and steps that only another run had.
 func (o Observation) With(other Observation) Observation {
 	known, knownUnguarded := o.Classes, o.Unguarded
 	o.Classes, o.Unguarded = slices.Clone(known), slices.Clone(knownUnguarded)
+	o.Revealed = o.revealedWith(other.Steps)
 	for _, c := range other.Classes {
 		if !slices.ContainsFunc(known, func(k caveats.Summary) bool { return k.Name == c.Name }) {
 			o.Classes = append(o.Classes, c)

@@ -38,6 +38,7 @@ type System struct {
 	Defaults       bool  // the user has not chosen the kinds of faults
 	Thorough       bool  // the user has asked for all that production can do
 	PausesClients  bool  // the user has asked for pauses
+	KillsClients   bool  // the user has asked for kills
 	CrashAtStartup []int // the servers that may crash during their first start
 	HealsQuorum    bool  // only a quorum of the servers is healed
 

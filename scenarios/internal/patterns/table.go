@@ -112,6 +112,7 @@ var table = []section{
 		frozenServer,
 		outlastedLimit,
 		pausedHolder,
+		stops,
 	}},
 }
 

@@ -18,7 +18,7 @@ func (o *Observation) AfterWarmUp(pattern string, faults []fault.Clause) ([]faul
 		if c.At >= o.Warm {
 			continue
 		}
-		if !IsDrawn(c) || !c.Waits() || c.Before > 0 || slices.Contains(ofStart, c.Request) {
+		if !IsDrawn(c) || !c.Waits() || c.Kind == fault.Stop || c.Before > 0 || slices.Contains(ofStart, c.Request) {
 			return nil, false
 		}
 		faults[i].At = o.Warm

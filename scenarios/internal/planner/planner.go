@@ -92,6 +92,9 @@ func (p *Planner) Next() (Try, bool) {
 				return *missing, true
 			}
 			if seen.Complete { // otherwise the seed's own runs will show what is wrong
+				if t.Pattern != patterns.Stops {
+					seen = seen.WithoutSteps()
+				}
 				t.Aim = &seen
 				o = p.outline(t)
 			}
@@ -118,7 +121,8 @@ func (p *Planner) ofRoot(o Outline, cluster *patterns.Observation) (seen pattern
 	if !known {
 		return seen, &t
 	}
-	t.Pattern, t.Aim = patterns.Recoveries, &seen
+	classes := seen.WithoutSteps()
+	t.Pattern, t.Aim = patterns.Recoveries, &classes
 	merge := seen.With
 	if o.AtRecovery {
 		t.Pattern, merge = patterns.Reconnects, seen.WithRecovery
@@ -149,6 +153,12 @@ func (p *Planner) Learn(t Try, o patterns.Observation) {
 
 // Following returns the tries that a run of a seed leads to. Some may turn out to have no plan.
 func Following(t Try, o patterns.Observation) (all []Try) {
+	if t.Pattern == patterns.Stops {
+		if t.Aim = t.Aim.Deeper(t.Seed, o); t.Aim != nil {
+			all = append(all, t)
+		}
+		return all
+	}
 	for _, row := range patterns.OwnRuns() {
 		next := Try{Run: Run{Seed: t.Seed, Pattern: row.Name}, Purpose: Search}
 		switch own := row.Alone; {

@@ -13,11 +13,13 @@ func (p *Planner) addStart(t *Try) (o Outline, missing *Try) {
 		if !known {
 			return o, &cluster
 		}
+		seen = seen.WithoutSteps()
 		t.Cluster = &seen
 		o = p.outline(*t)
 	}
 	if o.MayBranchWarm && t.Pattern != "" && !t.isUnaimed() {
 		seen, missing := p.ofRoot(Outline{AtEnsemble: o.AtEnsemble}, t.Cluster)
+		seen = seen.WithoutSteps()
 		t.Root = &seen
 		return o, missing
 	}

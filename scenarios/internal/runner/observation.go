@@ -25,6 +25,9 @@ type Observing struct {
 
 	// Unguarded sends requests through the gate, which joins the parts of one that is written in pieces.
 	Unguarded bool
+	// Steps follows those of the clients, which a plan that aims at steps does anyway.
+	Steps      bool
+	StepsUntil time.Duration // later ones are not reported
 	// WarmUp measures when the clients have warmed up.
 	WarmUp bool
 	// Writes finds those of an existing test whose replies can be lost.
@@ -69,6 +72,7 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 		o.Timetable = w.requests.Timetable(w.sim.ArmedAt())
 		o.Warm, o.StartOnly = w.warmAt, o.Timetable.Before(w.warmAt)
 	}
+	w.observeSteps(&o, log)
 	if w.options.Observing.Writes {
 		o.WatchedWrites, o.Writes = true, w.deployment.WriteTargets()
 	}

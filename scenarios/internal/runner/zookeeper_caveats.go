@@ -4,10 +4,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -18,8 +21,31 @@ func (w *world) observeRequests(spec *guest.Spec) {
 	}
 	if w.requests == nil {
 		w.requests = w.newObserver(w.sim)
+		if w.options.Observing.Steps || slices.ContainsFunc(w.plan.Faults, aimsAtStep) {
+			w.requests.FollowSteps()
+		}
 	}
 	tapRequests(spec, w.requests)
+}
+
+func aimsAtStep(c fault.Clause) bool { return c.Kind == fault.Stop || caveats.IsStep(c.Request) }
+
+// observeSteps adds the steps at which a later run may stop a client, and the drawn stops that have led there.
+func (w *world) observeSteps(o *patterns.Observation, log *history.Log) {
+	if w.requests == nil {
+		return
+	}
+	origin := w.sim.ArmedAt()
+	o.Steps = w.requests.Steps(origin, origin.Add(w.options.Observing.StepsUntil))
+	for _, e := range w.sim.Ledger() {
+		if e.Clause.Kind != fault.Stop || e.Clause.Pattern != patterns.Stops || e.Fired == 0 {
+			continue
+		}
+		text := e.Clause.String()
+		if i := slices.IndexFunc(log.Facts, func(f history.Fact) bool { return f.Kind == history.FaultOn && f.Note == text }); i >= 0 {
+			o.Stops = append(o.Stops, patterns.Stopped{Fault: e.Clause, At: clock.Span(log.Facts[i].At.Sub(origin))})
+		}
+	}
 }
 
 // observeUnaimed only notes which requests a server loses, so that shrinking can aim at them.
