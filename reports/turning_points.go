@@ -55,7 +55,7 @@ func (n *narrator) changeOfSession(process int, until uint64, told []event) []ev
 		}
 		begins := n.logLine(hello)
 		begins.Remark = "a new session"
-		if read := n.cause.Finds[old.ID]; read != nil && read.Return <= until {
+		if read := n.cause.Finds[old]; read != nil && read.Return <= until {
 			finds := n.logLine(read)
 			finds.Remark = "the node is its old session's"
 			return []event{begins, finds}

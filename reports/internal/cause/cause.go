@@ -13,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/wire"
 )
 
 // Violation is what is to be explained.
@@ -78,7 +77,7 @@ type Cause struct {
 	// Items are the ids of the items and deadlines that the evidence names, and Nodes the paths that it is about.
 	Items, Nodes []string
 	// Finds has, by expired session, the request by which its client found one of those nodes from another session.
-	Finds map[wire.SessionID]*history.Op
+	Finds map[*held.Session]*history.Op
 }
 
 // Culprit returns the first lead, or the zero value.

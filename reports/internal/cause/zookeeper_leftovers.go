@@ -32,14 +32,14 @@ func (c *chooser) findOf(n *held.Node) *history.Op {
 }
 
 // findsOfOldNodes returns Cause.Finds.
-func (c *chooser) findsOfOldNodes() map[wire.SessionID]*history.Op {
-	finds := map[wire.SessionID]*history.Op{}
+func (c *chooser) findsOfOldNodes() map[*held.Session]*history.Op {
+	finds := map[*held.Session]*history.Op{}
 	for _, n := range c.index.Nodes() {
 		if n.Removal == held.ByRequest || c.index.Session(n.Session).Expired == nil || !c.tree.near(n.Path) {
 			continue
 		}
 		if op := c.findOf(n); op != nil {
-			finds[n.Session] = op
+			finds[c.index.Session(n.Session)] = op
 		}
 	}
 	return finds
