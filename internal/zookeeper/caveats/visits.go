@@ -18,12 +18,20 @@ type Step struct {
 	Guarded  bool `json:"guarded,omitempty"`  // it names the version of a node that is never deleted
 	Futile   bool `json:"futile,omitempty"`   // it writes, and was always refused
 	Prepares bool `json:"prepares,omitempty"` // it reads, and a write has followed without a wait
+	// Repeats says that it reads, and begins a round as a timer or a notification does. The reply before it only ended the last round.
+	Repeats bool `json:"repeats,omitempty"`
 
 	Visits []Visit `json:"visits"` // a sample, with the first and the last
 }
 
 // Selector returns the value of fault.Clause.Request for the step.
 func (s Step) Selector() string { return stepSelector{recovery: s.Recovery, class: s.Name}.String() }
+
+// Class returns the name of its class.
+func (s Step) Class() string { return parseStep(s.Name).class }
+
+// FollowsReply reports whether a reply has led to it, and not a timer or a notification.
+func (s Step) FollowsReply() bool { return parseStep(s.Name).leadResult != "" }
 
 // Visit is one request of a step. Its times count like those of faults.
 type Visit struct {
@@ -48,7 +56,7 @@ func (o *Observer) Steps(origin, until clock.Instant) (all []Step) {
 	if o.steps == nil {
 		return nil
 	}
-	c := census{origin: origin, byStep: map[stepSelector][]*move{}, byReply: map[stepSelector][]*move{}}
+	c := census{origin: origin, byStep: map[stepSelector][]*move{}, byReply: map[stepSelector][]*move{}, openings: map[[2]string]bool{}}
 	for _, m := range o.steps.moves {
 		if m.at <= until {
 			c.add(m)
@@ -65,6 +73,15 @@ type census struct {
 	origin          clock.Instant
 	order           []stepSelector
 	byStep, byReply map[stepSelector][]*move
+	openings        map[[2]string]bool // see opening
+}
+
+// opening returns the classes of a request and of the next, which tell a round from others that begin alike.
+func (m *move) opening() [2]string {
+	if m.next == nil {
+		return [2]string{m.class.Name}
+	}
+	return [2]string{m.class.Name, m.next.class.Name}
 }
 
 func (m *move) replySelector() stepSelector {
@@ -94,6 +111,9 @@ func (c *census) add(m *move) {
 	if isNew && s.lead != "" {
 		c.order = append(c.order, s)
 	}
+	if m.cause != "" {
+		c.openings[m.opening()] = true
+	}
 	for _, w := range s.wider() {
 		c.byStep[w] = append(c.byStep[w], m)
 	}
@@ -109,10 +129,11 @@ func (c *census) describe(s stepSelector) Step {
 	bare := s
 	bare.recovery = ""
 	step := Step{Name: bare.String(), Recovery: s.recovery, Writes: moves[0].changes(), Guarded: true}
-	step.Futile = step.Writes
+	step.Futile, step.Repeats = step.Writes, !step.Writes && moves[0].lead != nil
 	for _, m := range moves {
 		step.Guarded = step.Guarded && m.guarded
 		step.Futile = step.Futile && (m.result == resultRefused || m.result == resultMissing)
+		step.Repeats = step.Repeats && (m.next == nil && m.result == "" || c.openings[m.opening()])
 		step.Prepares = step.Prepares || !step.Writes && m.leadsToWrite()
 	}
 	n := min(len(moves), mostVisits)
@@ -125,7 +146,7 @@ func (c *census) describe(s stepSelector) Step {
 func (m *move) changes() bool { return m.class.writes || m.code == wire.OpCloseSession }
 
 func (m *move) leadsToWrite() bool {
-	const mostReads = 4
+	const mostReads = 8
 	for range mostReads {
 		if m = m.next; m == nil || m.changes() {
 			return m != nil

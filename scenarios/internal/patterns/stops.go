@@ -2,6 +2,7 @@ package patterns
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -86,7 +87,7 @@ func (o *Observation) usualSteps() (names []string) {
 func (o *Observation) revealedWith(steps []caveats.Step) []caveats.Step {
 	usual, all := o.usualSteps(), slices.Clone(o.Revealed)
 	for _, s := range steps {
-		if !slices.Contains(usual, s.Name) && !slices.ContainsFunc(all, func(r caveats.Step) bool { return r.Name == s.Name }) {
+		if !s.Repeats && !slices.Contains(usual, s.Name) && !slices.ContainsFunc(all, func(r caveats.Step) bool { return r.Name == s.Name }) {
 			s.Recovery, s.Visits = "", s.Visits[:1]
 			all = append(all, s)
 		}
@@ -140,6 +141,8 @@ func newStopper(d *Draft) *stopper {
 func (s *stopper) weight(step caveats.Step) uint64 {
 	var w uint64
 	switch {
+	case step.Repeats:
+		return 1
 	case step.Futile:
 		w = 12
 	case step.Guarded:
@@ -147,17 +150,24 @@ func (s *stopper) weight(step caveats.Step) uint64 {
 	case step.Writes:
 		w = 40
 	case step.Prepares:
-		w = 8
+		w = 12
 	default:
 		w = 4
 	}
 	switch {
-	case !slices.Contains(s.usual, step.Name):
-		return 3 * w
+	case s.isRevealed(step):
+		return 4 * max(w, 12)
 	case step.Recovery != "": // the same step is listed without that too
 		return w / 4
 	}
 	return w
+}
+
+// isRevealed reports whether a step is on a path of the program that no run without faults has taken. A known request that
+// merely comes at another occasion is not.
+func (s *stopper) isRevealed(step caveats.Step) bool {
+	hasClass := func(usual string) bool { return strings.HasSuffix(usual, ";"+step.Class()) }
+	return !slices.Contains(s.usual, step.Name) && (step.FollowsReply() || !slices.ContainsFunc(s.usual, hasClass))
 }
 
 // choose returns a visit between from and until, or false if the step that it has drawn has none.
