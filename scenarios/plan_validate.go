@@ -135,7 +135,7 @@ func (p *Plan) validateSpans() error {
 		return fmt.Errorf("session_timeout is %v; it must be %v to %v", p.Session, minTimeout, maxSession)
 	}
 	for i, c := range p.Faults {
-		if longest := max(c.For, c.Extra, clock.Span(time.Duration(c.Shift).Abs())); longest > maxSpan {
+		if longest := max(c.For, c.Extra, c.After, clock.Span(time.Duration(c.Shift).Abs())); longest > maxSpan {
 			return fmt.Errorf("faults[%d]: %v is too long; a time is at most %v", i, longest, maxSpan)
 		}
 	}

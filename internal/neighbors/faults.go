@@ -102,7 +102,8 @@ func (n *Set) fullLength(c fault.Clause) clock.Span {
 		return c.For
 	}
 	for _, drawn := range n.original.Faults {
-		if drawn.Kind == c.Kind && drawn.Pattern == c.Pattern && drawn.Scaled == c.Scaled && drawn.For >= c.For {
+		isOtherStop := c.Kind == fault.Stop && drawn.Request != c.Request
+		if drawn.Kind == c.Kind && !isOtherStop && drawn.Pattern == c.Pattern && drawn.Scaled == c.Scaled && drawn.For >= c.For {
 			return drawn.For
 		}
 	}

@@ -56,12 +56,11 @@ type Clause struct {
 	Point string `json:"point,omitempty"`
 	Visit int    `json:"visit,omitempty"`
 
-	// With, Rival and Rivals are the parts of a Stop, as kinds that are joined by "+". They happen to the stopped client, to the other
-	// client that has written last, and to all other clients. Those of the rivals begin After the trigger.
-	With   string     `json:"with,omitempty"`
-	Rival  string     `json:"rival,omitempty"`
-	Rivals string     `json:"rivals,omitempty"`
-	After  clock.Span `json:"after,omitempty"`
+	// The parts of a Stop, as kinds that are joined by "+".
+	With   string     `json:"with,omitempty"`   // for the stopped client
+	Rival  string     `json:"rival,omitempty"`  // for the other client that has written last
+	Rivals string     `json:"rivals,omitempty"` // for all other clients
+	After  clock.Span `json:"after,omitempty"`  // from the trigger until the parts of the rivals
 
 	// Pattern names the pattern or the strategy that drew the fault; a custom fault has none. It changes no event of a run, and
 	// is no part of the text form.

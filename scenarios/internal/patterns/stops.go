@@ -119,6 +119,7 @@ func stopAtSteps(d *Draft) {
 	}
 	s.spread(key.Of("spread"), more)
 	s.awaitRevealed(key.Of("revealed"), min(more, mostPending))
+	d.Remove(func(c fault.Clause) bool { return c.At >= d.Duration })
 }
 
 func newStopper(d *Draft) *stopper {
