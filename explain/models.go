@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -26,6 +27,12 @@ func (b *Book) addOfModels() {
 	}
 	for _, r := range properties.Rules() {
 		e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote, Text: []string{"The test itself states the property, whose name is in the signature."}}
+		e.detail(right, correct.Answer(r.ID))
+		e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that names it"}}
+		b.add(e)
+	}
+	for _, r := range habits.Rules() {
+		e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote, Text: []string{"A test with strict=2 checks it. The signature has the name of the habit."}}
 		e.detail(right, correct.Answer(r.ID))
 		e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that names it"}}
 		b.add(e)

@@ -11,7 +11,8 @@ import (
 // isDeadline reports whether a fact is the end of the time that a run gives its programs.
 func isDeadline(f *history.Fact) bool {
 	switch f.Kind {
-	case history.Settled, history.Census, history.ProgressAwaited, history.RecoveryOverdue, factkind.FlowsAwaited, factkind.PropertiesAwaited:
+	case history.Settled, history.Census, history.ProgressAwaited, history.RecoveryOverdue, factkind.FlowsAwaited, factkind.PropertiesAwaited,
+		factkind.HabitsAwaited:
 		return true
 	}
 	return false
@@ -39,6 +40,10 @@ func (w wording) overdueStep(deadline *history.Fact, evidence []*history.Fact) S
 	s := Step{At: deadline.At, Actor: actor.Actor{Kind: actor.Faults}, Who: "the failure", Text: "lasts until the end of the run"}
 	if deadline.Kind == history.RecoveryOverdue {
 		s.Who, s.Text = "the service", "has still not recovered"
+		return s
+	}
+	if deadline.Kind == factkind.HabitsAwaited {
+		s.Who, s.Text = "the habit", "has still not come back"
 		return s
 	}
 	for _, f := range slices.Backward(evidence) {

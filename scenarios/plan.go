@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -56,6 +57,9 @@ type Plan struct {
 	Ops            []workloads.Op `json:"ops"`
 
 	AwaitProgress bool `json:"await_progress,omitempty"` // after the faults, guests are not told to stop while a lock, an election or a client may have stalled
+
+	// Habits keeps all programs and the background writer running after the faults, until what they do without faults has come back.
+	Habits *habits.Wait `json:"habits,omitempty"`
 
 	// AimsAtZooKeeper is for a scenario with ZooKeeper beside the user's servers. The faults then take the ensemble for the servers,
 	// and all other processes for its clients.

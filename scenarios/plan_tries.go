@@ -60,6 +60,8 @@ func (moduleMethods) Aim(s *Scenario, p *Plan, seen *patterns.Observation) { s.a
 
 func (s *Scenario) drawTry(t planner.Try) (p *Plan) {
 	switch {
+	case t.Pattern == planner.Habits:
+		return s.drawForHabits(t)
 	case t.OfRoot:
 		p = s.drawObserving(t)
 	case t.Pattern == "":
@@ -157,6 +159,7 @@ func (s *Scenario) observing(p *Plan, o observer) runner.Observing {
 	observing := runner.Observing{Report: o.Report, Unguarded: o.Fully && s.aimsAtRequests(p), WarmUp: o.Fully && s.mayBranchWarm(p)}
 	observing.Steps = observing.Unguarded && private.Of(s).Settings.Has(settings.Thorough)
 	observing.StepsUntil = patterns.LatestStop(s.Duration)
+	observing.Resumed = !o.Fully && s.mayAwaitHabits(p)
 	observing.Writes = o.Fully && s.losesReplies()
 	if o.Fully && s.aimsTriggers(p) {
 		observing.Triggers, observing.ServersFrom = aim.Triggers(p.Servers, p.GuestServers, len(s.Roles) > 0), s.Faults.From

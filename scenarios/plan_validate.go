@@ -63,6 +63,8 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("driven.warm_up_writes is %d; it must be 0 to %d", p.Driven.WarmUpWrites, maxWarmUpWrites)
 	case p.Checkout.Validate() != nil:
 		return fmt.Errorf("checkout.%w", p.Checkout.Validate())
+	case p.Habits.Validate() != nil:
+		return fmt.Errorf("habits.%w", p.Habits.Validate())
 	case p.DiskImage < 0:
 		return fmt.Errorf("disk_image is %d; it must not be negative", p.DiskImage)
 	case p.Mixed < 0 || p.Mixed > 100:

@@ -162,6 +162,7 @@ func Recheck(s *Scenario, p *Plan, saved *outcome.Outcome) *outcome.Outcome {
 	}
 	set.settle(&log, &out, run)
 	judge.Review(&out, judge.Controls{Original: saved})
+	judge.KeepHabits(&out, judge.StoppedHabits(saved))
 	s.requireProperties(p, &out)
 	s.closeLedger(&out)
 	return &out

@@ -68,6 +68,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 	if s.observedEnsemble(p) > 0 {
 		set.addEnsembleCheckers()
 	}
+	set.service = append(set.service, s.habitCheckers(p)...)
 	if s.Program != nil {
 		set.always = append(set.always, runchecks.Programs{})
 	}

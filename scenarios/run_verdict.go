@@ -32,6 +32,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.
 	if set.plan.Knobs.StockWarnings {
 		out.Warn(runchecks.ClientCosts(log)...)
 	}
+	out.Warn(set.weakenedHabits(log)...)
 	set.relateFindings(log, out)
 	out.Recipes = set.scenario.countRecipes(log, out)
 	if out.Recipes != nil {

@@ -34,7 +34,7 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	r.Names, r.LongestSession, r.Quorum = s.serverNames(p), s.longestSession(p), s.quorum(p)
 	r.Stock = resolved.Stock{Refusals: p.Knobs.StockWarnings, ShortSessions: p.Knobs.StockWarnings && p.Knobs.MinSession == 0}
 	r.Startup.ServersStartLate, r.Startup.EarlyRoles = s.startsServersLate(p), p.EarlyRoles
-	r.DelayedPackages = p.Packages
+	r.DelayedPackages, r.Roles = p.Packages, s.clientRoles(p)
 	r.Properties = s.awaitedProperties(p)
 	if r.GuestChecks.Converge > 0 && !p.GuestServers { // the test has chosen it for outages of seconds
 		r.GuestChecks.Converge += 2 * r.Backoff
@@ -110,7 +110,7 @@ func (p *Plan) forRunner(s *Scenario) *resolved.Plan {
 		Seed: p.Seed, Key: p.Noise.first(), Root: p.Root, Servers: p.Servers, Clients: p.Clients, Idle: p.Idle,
 		Duration: time.Duration(p.Duration), Date: p.startDate(), Schedule: p.Schedule, Faults: p.Faults, Lasting: p.lasting(), Ops: p.Ops,
 		Rules: p.rules(), Driven: p.Driven, AwaitProgress: p.AwaitProgress, FollowSessions: p.FollowSessions, TCPBackoff: p.Knobs.TCPBackoff,
-		AimsAtZooKeeper: p.AimsAtZooKeeper, Lull: p.Lull,
+		AimsAtZooKeeper: p.AimsAtZooKeeper, Lull: p.Lull, Habits: p.Habits,
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 )
 
 // topic is a word or two for what some checkers look for in a user's programs.
@@ -34,6 +35,7 @@ var topics = []topic{
 	{"agreement of replicas", []string{"states", opname.ReplicasAgree}, ""},
 	{"recovery", []string{"service-recovers"}, ""},
 	{"the final check", []string{"final-check"}, ""},
+	{"habits", []string{habits.CheckerName}, ""},
 	{"reconnects", []string{"clients"}, declared.Reconnected},
 	{"crashes, hangs", []string{"processes", "programs", "background-crash", "busy-thread", "test", "run"}, ""},
 }

@@ -29,6 +29,8 @@ const (
 	LibraryDefect         history.WarningKind = "library-defect"
 	LockUnshared          history.WarningKind = "lock-unshared"
 	LoggedError           history.WarningKind = "logged-error"
+	HabitStopped          history.WarningKind = "habit-stopped"
+	HabitWeakened         history.WarningKind = "habit-weakened"
 	LongOutageUntested    history.WarningKind = "long-outage-untested"
 	NoClassArchive        history.WarningKind = "no-class-archive"
 	NoJavaDebugger        history.WarningKind = "no-java-debugger"

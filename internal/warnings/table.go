@@ -46,6 +46,11 @@ var possibleBugs = []Row{
 		"Let the program retry, or state the longest outage that it must survive.",
 	},
 	{
+		HabitStopped, MayBeBug, Level2, "Habit stopped for good",
+		"Something that the programs keep doing or holding without faults did not come back after the faults, in any process.",
+		"Take it up again after an error, or accept the habit by its name if it may stop.",
+	},
+	{
 		LibraryDefect, MayBeBug, Level1, "Known defect of a client library",
 		"A rule was violated because of a known defect of the client library. That can happen in production too.",
 		"Apply the workaround, or accept the defect by its name.",
@@ -192,6 +197,11 @@ var weaknesses = []Row{
 		FileUnshared, Weakens, Lax, "File is not shared",
 		"Several clients wrote one path, but each has its own host and its own copy.",
 		"Keep shared data in ZooKeeper, in a server or in a volume.",
+	},
+	{
+		HabitWeakened, Weakens, Lax, "Habit of fewer processes",
+		"Soon after the faults, fewer processes had a habit than without faults, or a watch was not set again.",
+		"Check whether a process has lost a loop, a node or a watch. If it only backs off, or its role has moved, accept the warning.",
 	},
 	{
 		InputSuspect, Weakens, Lax, "Likely mistake in an input",

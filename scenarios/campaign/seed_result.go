@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -161,6 +162,11 @@ func addTotals(out, further *outcome.Outcome) {
 	}
 	for _, r := range further.Declared { // an assertion may hold only after a long outage
 		out.Declared = out.Declared.Add(outcome.Declared{{Role: r.Role, Server: r.Server, Assertions: r.Assertions}})
+	}
+	for _, c := range further.Checks {
+		if c.Name == habits.CheckerName && c.Verdict == outcome.Pass { // no first run has it
+			out.Checks = append(slices.Clip(out.Checks), c)
+		}
 	}
 	out.Warn(further.Warnings...)
 }

@@ -25,7 +25,7 @@ func (s *spellings) shapeOf(path wire.Path) string {
 		s.below, s.known = map[string][]string{}, map[wire.Path]string{}
 	}
 	for name := range strings.SplitSeq(strings.TrimPrefix(string(path), "/"), "/") {
-		name = shapeOfName(name)
+		name = ShapeOfName(name)
 		switch known := s.below[shape]; {
 		case slices.Contains(known, name):
 		case len(known) < mostSiblings:
@@ -39,9 +39,9 @@ func (s *spellings) shapeOf(path wire.Path) string {
 	return shape
 }
 
-// shapeOfName keeps the words of a node's name, and replaces each series of numbers and identifiers by *. The result has only
+// ShapeOfName keeps the words of a node's name, and replaces each series of numbers and identifiers by *. The result has only
 // ASCII letters, dashes and stars, so it is one word of a clause.
-func shapeOfName(name string) string { return joinParts(wordsOf(partsOf(name))) }
+func ShapeOfName(name string) string { return joinParts(wordsOf(partsOf(name))) }
 
 func joinParts(parts []string) string { return strings.Join(slices.Compact(parts), "-") }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
@@ -98,7 +99,7 @@ func (j *judge) add(f outcome.Finding, check int, previous *entry) *entry {
 	cited := j.citedBy(f)
 	e := &entry{Finding: f, check: check, previous: previous, optional: check == noCheck, since: cited.earliest, at: cited.latest}
 	e.kind, e.failure = j.run.kindOf(f), j.failureOf(f, cited)
-	if j.run.NewRule.has(f) {
+	if j.run.NewRule.has(f) || f.Rule == habits.Rule {
 		e.level = warnings.Level2
 	}
 	if len(cited.processes) > 0 {

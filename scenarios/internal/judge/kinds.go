@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/usermodel"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
@@ -42,7 +43,7 @@ var kinds = map[string]recorded.RuleKind{
 	usermodel.RuleID:     recorded.Safety,
 }
 
-var builtInRules = slices.Concat(rulebook.Rules(), properties.Rules())
+var builtInRules = slices.Concat(rulebook.Rules(), properties.Rules(), habits.Rules())
 
 // kindOf returns the kind of a finding's rule. Few rows cover safety, so that is the kind of a rule of which nothing is known.
 func (r Run) kindOf(f outcome.Finding) recorded.RuleKind {

@@ -8,6 +8,7 @@ import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
@@ -78,7 +79,7 @@ func (c Controls) heldByKilled(f outcome.Finding) *history.Limit {
 
 // IsAboutProgress reports whether a finding is a stall of a user's programs.
 func IsAboutProgress(f outcome.Finding) bool {
-	return f.Rule == "service-recovers" || slices.ContainsFunc(guestchecks.Rules(), func(r checkers.Rule) bool {
+	return f.Rule == "service-recovers" || f.Rule == habits.Rule || slices.ContainsFunc(guestchecks.Rules(), func(r checkers.Rule) bool {
 		return r.ID == f.Rule && r.Severity == checkers.Progress
 	})
 }

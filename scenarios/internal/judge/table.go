@@ -68,8 +68,10 @@ var table = []row{
 	{"optional-rule", anyKind, (*judge).optionalRule, "of a rule that the test has not asked for"},
 	{"computation", anyKind, (*judge).computation, "by a loop that has ended by itself"},
 	{"logged-only", safetyOrProgress, (*judge).loggedOnly, "by what a process has only logged"},
+	{"stalled-anyway", progress, (*judge).stalledAnyway, "in a run in which another rule reports a stall"},
 	{"gave-up", checkOrProgress, (*judge).gaveUp, "after a program may have given up"},
 	{"failed-before", ownCheck, (*judge).failedBefore, "after the same program had failed already"},
+	{"habit", progress, (*judge).stoppedHabit, "by a program that may give up a habit"},
 	{"unproven", safetyOrProgress, (*judge).unproven, "where a correct program might do the same"},
 }
 

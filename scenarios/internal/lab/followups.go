@@ -27,6 +27,7 @@ func init() { // they call Run, which reads the list
 		{trial.Controls, controlLimits},
 		{trial.Controls, controlPanics},
 		{trial.Controls, controlStops},
+		{trial.Controls, controlHabits},
 		{trial.Controls, controlStalls},
 		{trial.Audits, auditReuse},
 		{trial.Audits, auditSaved},

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	triggers "github.com/zoobreak/zoobreak/scenarios/internal/aim"
 )
@@ -44,6 +45,10 @@ type Observation struct {
 	// Warm is when the clients had done most of the work of a costly start, or 0. StartOnly names the classes without a later request.
 	Warm      clock.Span `json:"warm,omitempty"`
 	StartOnly []string   `json:"start_only,omitempty"`
+
+	// Habits are set by a run that learns them. Resumed is set by one that could be repeated with a wait for them.
+	Habits  []habits.Habit  `json:"habits,omitempty"`
+	Resumed *habits.Resumed `json:"resumed,omitempty"`
 
 	// Mishaps are for shrinking, so only a run that has failed has them. They leave the worker among its clues.
 	Mishaps []caveats.Mishap `json:"-"`

@@ -43,6 +43,8 @@ type Try struct {
 	// ZooKeeper, and the second when the clients are warm.
 	Cluster *patterns.Observation `json:"cluster,omitempty"`
 	Root    *patterns.Observation `json:"root,omitempty"`
+	// Repeats is the earlier run of the seed whose plan the run for the habits has.
+	Repeats *Try `json:"repeats,omitempty"`
 }
 
 // Outline is what the planner must know of the plan of a try.
@@ -65,6 +67,7 @@ type Planner struct {
 	queue   []Try
 	// observed has an entry for each observing run that was asked for.
 	observed map[Run]patterns.Observation
+	ended    []ended // until planHabits has chosen among them
 }
 
 // New returns the planner of a seed.
@@ -79,7 +82,13 @@ func New(seed uint64, outline func(Try) Outline) *Planner {
 
 // Next returns the next run, or false if the seed has no more. Learn must get its observation before the next call.
 func (p *Planner) Next() (Try, bool) {
-	for len(p.queue) > 0 {
+	for len(p.queue)+len(p.ended) > 0 {
+		if len(p.ended) > 0 && (len(p.queue) == 0 || p.queue[0].OfRoot) { // repeats of observing runs come last
+			if missing := p.planHabits(); missing != nil {
+				return *missing, true
+			}
+			continue
+		}
 		t := p.queue[0]
 		o, missing := p.addStart(&t)
 		if missing != nil {
@@ -148,6 +157,9 @@ func (p *Planner) Learn(t Try, o patterns.Observation) {
 		}
 	case !t.OfRoot:
 		p.queue = slices.Concat(Following(t, o), p.queue)
+		if o.Resumed != nil {
+			p.ended = append(p.ended, ended{t, o.Resumed})
+		}
 	}
 }
 

@@ -4,7 +4,7 @@ package planner
 // returns the run that makes it. A seed's first run is never warm, so that faults reach a program's first requests.
 func (p *Planner) addStart(t *Try) (o Outline, missing *Try) {
 	o = p.outline(*t)
-	if t.OfRoot {
+	if t.OfRoot || t.Repeats != nil {
 		return o, nil
 	}
 	if o.ClientsFollowLateServers {

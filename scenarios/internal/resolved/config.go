@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
@@ -26,6 +27,8 @@ type Scenario struct {
 	Servers, Clients []Process
 	Probe            Role
 	Kinds            Kinds
+	// Roles has the names of the clients' roles.
+	Roles habits.Roles
 	// RoleHosts returns the hosts of each role, and Addresses is where guests find the servers.
 	RoleHosts func() map[string][]string
 	Addresses []string
@@ -110,6 +113,7 @@ type Plan struct {
 	Ops              []workloads.Op
 	Driven           driver.Options
 	Lull             Lull
+	Habits           *habits.Wait
 
 	Rules                         engine.Rules
 	AwaitProgress, FollowSessions bool

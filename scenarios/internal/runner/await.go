@@ -35,7 +35,7 @@ func (w *world) stopUnneeded(needed func(*history.Log, clock.Instant) []int) {
 	if w.deployment.HasUnfinished() || declared.OpenFlows(w.log) || w.awaitsProperties() { // those waits may need any program
 		return
 	}
-	if w.options.KeepRunning {
+	if w.options.KeepRunning || w.awaitsHabits() {
 		return
 	}
 	var spared []int
@@ -61,7 +61,7 @@ func (w *world) stopEarly(isUnneeded func(*guestClient) bool) {
 		if isEarly && g.Alive() && !g.stoppedEarly {
 			w.earlyStops = append(w.earlyStops, recorded.EarlyStop{Client: g.client, At: w.now()})
 		}
-		g.stoppedEarly = true
+		g.stoppedEarly, w.firstStop = true, cmp.Or(w.firstStop, w.now())
 		g.Stop()
 	}
 }

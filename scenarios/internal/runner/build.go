@@ -51,6 +51,7 @@ type world struct {
 	faultsOver  bool             // the time for faults has passed
 	backingOff  bool             // a connection waits for a delayed retransmission
 	stoppedAt   clock.Instant    // when all guest clients were told to stop
+	firstStop   clock.Instant    // when the first was, after the faults
 	finished    bool             // it has been judged
 	lastLook    looks
 

@@ -32,6 +32,8 @@ type Observing struct {
 	WarmUp bool
 	// Writes finds those of an existing test whose replies can be lost.
 	Writes bool
+	// Resumed finds what the programs have taken up again after the faults.
+	Resumed bool
 	// Triggers are counted, those of a server from ServersFrom on.
 	Triggers    []aim.Trigger
 	ServersFrom time.Duration
@@ -58,6 +60,7 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 	if !o.Complete {
 		return o
 	}
+	w.observeHabits(log, &o)
 	for i := range log.Facts {
 		if f := &log.Facts[i]; f.Kind == history.Returned {
 			o.Exits = append(o.Exits, clock.Span(f.At.Sub(w.sim.ArmedAt())))

@@ -37,6 +37,7 @@ func (w *world) phases() []phase {
 			w.awaitProgress,
 			w.awaitTurn,
 			d.ConfirmLeaks,
+			w.awaitHabits,
 		}},
 		{"converge", guests, []step{instant(w.stopContenders), w.awaitDeclarations, w.awaitProgress, d.ConfirmLeaks}},
 		{"stop clients", guests, []step{instant(w.stopClients), w.awaitReturn, w.awaitFinalRead, w.sinceStop(d.AwaitExits)}},

@@ -23,7 +23,7 @@ func (w *world) stopClients() {
 	for _, g := range w.guests {
 		g.Stop()
 	}
-	w.stoppedAt = w.now()
+	w.stoppedAt, w.firstStop = w.now(), cmp.Or(w.firstStop, w.now())
 }
 
 // awaitPolls keeps a run from ending before a loop that reads the clock has either ended, or become a busy loop.

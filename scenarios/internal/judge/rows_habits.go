@@ -1,0 +1,61 @@
+package judge
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
+)
+
+// stalledAnyway covers a habit in a run with a finding about progress, which says more, and which the test may have accepted.
+// The checker of habits is the last of those, so their entries have their rulings.
+func (j *judge) stalledAnyway(e *entry) decision {
+	stalls := func(other *entry) bool { return other.kind == recorded.Progress && other.ruling == recorded.Stands }
+	return harmless.onlyIf(e.Rule == habits.Rule && slices.ContainsFunc(j.entries, stalls))
+}
+
+// stoppedHabit is never a finding by itself, because a correct program may give up a habit.
+func (j *judge) stoppedHabit(e *entry) decision {
+	return decision{ruling: recorded.Doubted, warning: history.Warning{
+		Kind: warnings.HabitStopped, Rule: e.Rule, Subject: e.Signature, Message: e.Message,
+		Remedy: "let the program take that up again after an error; if it may stop, accept the habit by its name",
+	}}.onlyIf(e.Rule == habits.Rule)
+}
+
+// StoppedHabits returns the signatures of the habits that a run has reported, as findings or as warnings.
+func StoppedHabits(out *outcome.Outcome) (signatures []string) {
+	for _, e := range out.Ledger {
+		if reportsHabit(e) {
+			signatures = append(signatures, e.Signature)
+		}
+	}
+	return signatures
+}
+
+func reportsHabit(e recorded.Entry) bool {
+	return e.Rule == habits.Rule && (e.Ruling == recorded.Stands || e.Ruling == recorded.Doubted)
+}
+
+// KeepHabits takes back the reports about habits, except those with one of the signatures. The others do not last until the same
+// instant without faults either.
+func KeepHabits(out *outcome.Outcome, signatures []string) {
+	endsAnyway, changed := row{name: "habit-ends-anyway", when: "by work that does not last without faults either"}, false
+	for i, e := range out.Ledger {
+		if !reportsHabit(e) || slices.Contains(signatures, e.Signature) {
+			continue
+		}
+		out.Warnings = slices.DeleteFunc(out.Warnings, func(w history.Warning) bool { return Quotes(w, e) })
+		for k := range out.Checks {
+			withdraw(&out.Checks[k], func(f outcome.Finding) bool { return f.Signature == e.Signature })
+		}
+		e.Ruling, e.Warning, e.Excuse = recorded.Harmless, "", endsAnyway.excuseOf(&entry{Finding: outcome.Finding{Rule: e.Rule}})
+		e.Excuse.Seed = out.Seed
+		out.Ledger[i], changed = e, true
+	}
+	if changed && out.Verdict == outcome.Fail {
+		out.Settle(0)
+	}
+}

@@ -1,0 +1,128 @@
+package runner
+
+import (
+	"time"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+)
+
+const (
+	// longBackoff exceeds a pause of five minutes. A run waits so long for a habit while that is cheap, which it is until the
+	// programs have made cheapOps further operations.
+	longBackoff = 330 * time.Second
+	cheapOps    = 20_000
+	// writerStart is how long programs may need to follow the background writer when that goes on.
+	writerStart = 2 * time.Second
+)
+
+// awaitsHabits reports whether the run has yet to learn habits, or to wait for them.
+func (w *world) awaitsHabits() bool { return w.plan.Habits != nil && habits.EndOfWait(w.log) == nil }
+
+// awaitHabits lets the whole load go on: all programs, and the background writer.
+func (w *world) awaitHabits() (err error) {
+	if !w.awaitsHabits() {
+		return nil
+	}
+	since, load := w.now(), w.writers.resume()
+	times := habits.Times{Recovery: properties.UsualRecovery(w.session())}
+	if w.plan.Habits.LearnUntil > 0 {
+		err = w.showHabits(load)
+	} else {
+		times, err = w.awaitReturnOfHabits(load, times)
+	}
+	if err != nil {
+		return err
+	}
+	load.stop()
+	w.log.Fact(times.Fact(since, w.now()))
+	w.stopContenders()
+	return nil
+}
+
+// showHabits runs for as long as it takes to learn them.
+func (w *world) showHabits(load *steadyWrites) error {
+	since, armed := w.now(), w.sim.ArmedAt()
+	err := load.pass(max(habits.LeastLearning, armed.Add(time.Duration(w.plan.Habits.LearnUntil)).Sub(since)))
+	if left := since.Add(habits.LongLearning).Sub(w.now()); err == nil && left > 0 && w.traffic().HasSeldomWork(since.Add(writerStart)) {
+		err = load.pass(left)
+	}
+	return err
+}
+
+// awaitReturnOfHabits returns the times with the patience that the run has had.
+func (w *world) awaitReturnOfHabits(load *steadyWrites, times habits.Times) (habits.Times, error) {
+	since, ops := w.now(), len(w.log.Ops)
+	outage := max(0, w.plan.Duration-w.scenario.Backoff) // the time to converge has the rest
+	least := properties.Patience(&recorded.Wait{Converge: w.convergeTime(false)}, outage)
+	for {
+		if times.Patience = least; len(w.log.Ops)-ops < cheapOps {
+			times.Patience = max(least, longBackoff)
+		}
+		if !w.traffic().Pending(w.plan.Habits.For, times) {
+			w.recordWaiters(since, least)
+			return times, nil
+		}
+		if err := load.pass(max(awaitStep, min(w.now().Sub(since)/2, least/2))); err != nil {
+			return times, err
+		}
+	}
+}
+
+func (w *world) traffic() *habits.Traffic {
+	return habits.Observe(w.look().sorted, w.scenario.Roles, w.now())
+}
+
+// observeHabits adds the habits that the run has learned, or else the classes that have come back before a program was stopped.
+func (w *world) observeHabits(log *history.Log, o *patterns.Observation) {
+	switch end := habits.EndOfWait(log); {
+	case end != nil && w.plan.Habits.LearnUntil > 0:
+		o.Habits = habits.Observe(log, w.scenario.Roles, end.At).Learn(end.Guest.Since.Add(writerStart))
+	case end == nil && w.options.Observing.Resumed:
+		o.Resumed = habits.Observe(log, w.scenario.Roles, w.firstStop).Resumed(properties.UsualRecovery(w.session()))
+		if len(w.scenario.GuestChecks.Writes) > 0 { // the writer has ended, and so may the reactions to it
+			o.Resumed.Watched = 0
+		}
+	}
+}
+
+// steadyWrites is the background writer after the faults. It plans its changes in batches, because most waits are short.
+type steadyWrites struct {
+	*writers
+	first        int // the index of its first process among the writer's
+	since, until clock.Instant
+}
+
+// pause returns the time between two of its bursts. A long wait has fewer, because they would be most of its cost.
+func (s *steadyWrites) pause() time.Duration {
+	if s.until.Sub(s.since) > habits.UsualLearning {
+		return 2 * time.Second
+	}
+	return 400 * time.Millisecond
+}
+
+func (ws *writers) resume() *steadyWrites {
+	return &steadyWrites{writers: ws, first: len(ws.started), since: ws.w.now(), until: ws.w.now()}
+}
+
+// pass is world.pass with changes during all of that time.
+func (s *steadyWrites) pass(d time.Duration) error {
+	if end := s.w.now().Add(d); end > s.until && len(s.w.scenario.GuestChecks.Writes) > 0 {
+		var bursts []clock.Instant
+		for end = end.Add(2*end.Sub(s.since) + writerStart); s.until < end; s.until = s.until.Add(s.pause()) {
+			bursts = append(bursts, s.until.Add(s.pause()/2))
+		}
+		s.run(bursts)
+	}
+	return s.w.pass(d)
+}
+
+func (s *steadyWrites) stop() {
+	for _, p := range s.started[s.first:] {
+		p.Kill()
+	}
+}

@@ -1,0 +1,81 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// mayHaveHabits reports whether the user's programs use ZooKeeper, under a load that need not end with the faults.
+func (s *Scenario) mayHaveHabits() bool {
+	usesZooKeeper := !s.service().traits().Serves && s.systemKind().guestClients || s.System.Ensemble() > 0
+	return usesZooKeeper && s.unknownGuests && s.Service != noService && s.System.ReadyWorkload() == nil
+}
+
+// LacksHabits reports whether level 2 of strict would add the check of habits to the scenario.
+func (m moduleMethods) LacksHabits(s *Scenario) bool {
+	return m.Settings.Strict < warnings.Level2 && s.mayHaveHabits()
+}
+
+// mayAwaitHabits reports whether a seed may repeat a plan with a wait for the habits. The plan must have faults, and leave a
+// whole system when they end.
+func (s *Scenario) mayAwaitHabits(p *Plan) bool {
+	if private.Of(s).Settings.Strict < warnings.Level2 || !s.mayHaveHabits() || p.Beyond || len(p.Lasting) > 0 {
+		return false
+	}
+	lasts := func(c fault.Clause) bool { return c.Kind == fault.QuietEnd || losesData(c) }
+	return len(p.Faults) > 0 && !slices.ContainsFunc(p.Faults, lasts)
+}
+
+// drawForHabits draws the plan that shows the habits, or the one that waits for them.
+func (s *Scenario) drawForHabits(t planner.Try) *Plan {
+	if t.OfRoot {
+		p := s.drawFor(t, false, func(*patterns.System) patterns.Drawn { return patterns.Drawn{} })
+		p.Faults, p.Lasting = []fault.Clause{}, nil // Scenario.Fix may have added some
+		p.Habits = &habits.Wait{LearnUntil: clock.Span(habits.UsualLearning)}
+		return p
+	}
+	if t.Repeats == nil || t.Aim == nil {
+		return nil
+	}
+	p := s.drawTry(*t.Repeats)
+	if p != nil {
+		p.Habits = &habits.Wait{For: t.Aim.Habits}
+	}
+	return p
+}
+
+func (p *Plan) awaitsHabits() bool { return p.Habits != nil && len(p.Habits.For) > 0 }
+
+// clientRoles returns the name of each client's role.
+func (s *Scenario) clientRoles(p *Plan) habits.Roles {
+	roles := habits.Roles{}
+	for client := 1; client <= p.Clients; client++ {
+		role, _ := roleOf(s.Roles, client)
+		roles[client] = role.Name
+	}
+	return roles
+}
+
+func (s *Scenario) habitCheckers(p *Plan) []checkers.Checker {
+	if !p.awaitsHabits() {
+		return nil
+	}
+	return []checkers.Checker{habits.Checker(p.Habits.For, s.clientRoles(p))}
+}
+
+// weakenedHabits is empty for a plan that has lost clients in shrinking, since its habits count those too.
+func (set *CheckerSet) weakenedHabits(log *history.Log) []history.Warning {
+	if !set.plan.awaitsHabits() || len(set.plan.Idle) > 0 {
+		return nil
+	}
+	return habits.Weakened(log, set.plan.Habits.For, set.scenario.clientRoles(set.plan))
+}
