@@ -1,8 +1,10 @@
 package scenarios
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
@@ -47,10 +49,11 @@ func (moduleMethods) OutlineOf(s *Scenario, p *Plan) planner.Outline {
 		return planner.Outline{}
 	}
 	atClass := func(c fault.Clause) bool { return patterns.IsDrawn(c) && caveats.IsNumbered(c.Request) }
+	atTriggers := s.aimsTriggers(p) && s.aimWorld(p).DependsOnPrograms(p.Faults) || slices.ContainsFunc(p.Faults, aimsAtActivity)
 	return planner.Outline{
 		Exists: true, AtEnsemble: p.AimsAtZooKeeper, AtClasses: slices.ContainsFunc(p.Faults, atClass),
 		AtRecovery:               slices.ContainsFunc(p.Faults, patterns.AimsAtRecovery),
-		AtTriggers:               s.aimsTriggers(p) && s.aimWorld(p).DependsOnPrograms(p.Faults) || slices.ContainsFunc(p.Faults, lostreply.IsFault),
+		AtTriggers:               atTriggers || slices.ContainsFunc(p.Faults, lostreply.IsFault),
 		ClientsFollowLateServers: s.startsServersLate(p) && s.systemKind().guestClients, MayBranchWarm: s.mayBranchWarm(p),
 	}
 }
@@ -130,6 +133,9 @@ func (s *Scenario) aimsTriggers(p *Plan) bool {
 }
 
 func (s *Scenario) aim(p *Plan, seen *patterns.Observation) {
+	if seen != nil && seen.Activity != nil && slices.ContainsFunc(p.Faults, aimsAtActivity) {
+		s.aimAtActivity(p, *seen.Activity)
+	}
 	if !s.aimsTriggers(p) {
 		return
 	}
@@ -138,6 +144,22 @@ func (s *Scenario) aim(p *Plan, seen *patterns.Observation) {
 		w.Counts = aim.CountsOf(seen.Triggers)
 	}
 	p.Faults = w.Aim(p.Faults, p.Noise[0].Key)
+	s.restrict(p)
+}
+
+// aimsAtActivity reports whether a fault is one that the test has asked for, and that is aimed at what the clients do.
+func aimsAtActivity(c fault.Clause) bool {
+	return patterns.IsOfStory(c) && aim.IsOfClient(c)
+}
+
+func (s *Scenario) aimAtActivity(p *Plan, seen aim.Activity) {
+	w := aim.Clients{Activity: seen, Count: p.Clients, From: clock.Span(s.Faults.From), Usual: clock.Span(s.Duration)}
+	w.SomeAreSpared = s.gate().Exposed != nil
+	if s.Faults.From > s.Duration/20 { // later than by default, so the test keeps faults away from its start
+		w.Earliest = w.From
+	}
+	p.Faults = w.Aim(p.Faults, aimsAtActivity, p.Noise[0].Key)
+	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 	s.restrict(p)
 }
 
@@ -161,6 +183,9 @@ func (s *Scenario) observing(p *Plan, o observer) runner.Observing {
 	observing.StepsUntil = patterns.LatestStop(s.Duration)
 	observing.Resumed = !o.Fully && s.mayAwaitHabits(p)
 	observing.Writes = o.Fully && s.losesReplies()
+	if o.Fully && s.Story != nil && s.HasGuests() {
+		observing.ActivityStep = max(s.Duration/10, 50*time.Millisecond).Truncate(time.Millisecond)
+	}
 	if o.Fully && s.aimsTriggers(p) {
 		observing.Triggers, observing.ServersFrom = aim.Triggers(p.Servers, p.GuestServers, len(s.Roles) > 0), s.Faults.From
 	}

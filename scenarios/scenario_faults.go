@@ -48,8 +48,8 @@ func movesServer(c fault.Clause) bool { return c.Kind == fault.Move }
 // LoseData brings the ensemble back empty, or from an old backup, in half of the plans.
 func (s *Scenario) LoseData() { s.AddStory(patterns.DataLoss(s.Faults)) }
 
-// KillGuests makes guests die now and then, and begin again; most often when they have just got a lock. Only
-// tier B can run what is drawn then.
+// KillGuests kills and restarts guests, mostly just after they have acquired a lock or sent a write. A Go function can be
+// killed in tier B only.
 func (s *Scenario) KillGuests() { s.AddStory(patterns.Kills(s.Faults, s.unknownGuests)) }
 
 // SkewGuests makes the clocks of guests run at other rates, stand still, and show other times; likewise.

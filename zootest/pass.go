@@ -1,6 +1,7 @@
 package zootest
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -32,6 +33,8 @@ func (h *hunt) pass(r *regression.Result) {
 	text := h.early + p.Headline + "\n" + strings.Join(p.Lines, "\n")
 	if h.settings.Verbose {
 		text += knownDefects(s) + inFull(s)
+		counts, _ := json.Marshal(s.PatternFaults) // it has only names and numbers
+		h.attributes(map[string]string{"pattern_faults": string(counts)})
 	}
 	h.t.Log(text + codeCoverage(s.Code))
 	h.attributes(map[string]string{"runs": fmt.Sprint(s.Runs), "tier": h.scenario.Tier()})

@@ -25,6 +25,7 @@ func main() {
 	shrinks := flag.Bool("shrink", false, "shrink each finding, count its faults, and replay its plan on the correct form")
 	keep := flag.String("keep", "", "copy the findings into this new `folder`, for bench/leads")
 	together := flag.Int("together", 0, "with -services: hunt so many combinations of three mistakes, which each name draws anew")
+	faults := flag.String("faults", "", "hunt no mistakes, but count the faults of each pattern in the `tests` that match this regular expression")
 	flag.Parse()
 	log.SetFlags(0)
 	pattern, err := regexp.Compile(*only)
@@ -46,6 +47,8 @@ func main() {
 	}
 	mistakes = slices.DeleteFunc(slices.Clone(mistakes), func(m coord.Mistake) bool { return !pattern.MatchString(m.Name) })
 	switch {
+	case *faults != "":
+		err = measureFaults(columns, *faults)
 	case *together == 0:
 		err = measure(columns, mistakes)
 	case *ofServices:

@@ -158,6 +158,11 @@ func printGaps(w io.Writer, s campaign.Summary) {
 			printable.Fprintf(w, "not tested: %s\n", u)
 		}
 	}
+	for _, m := range verdict.FaultsOf(s.Results()).Missed() {
+		if s.Findings == 0 && s.Unknown < s.Runs {
+			printable.Fprintf(w, "hardly tested: %s\n", m)
+		}
+	}
 	for _, h := range s.Hollow {
 		printable.Fprintf(w, "vacuous: %s\n", h)
 	}

@@ -130,7 +130,17 @@ func (s *Seeds) tried() []string {
 		}
 	}
 	effects := fmt.Sprintf("Faults that had an effect: %s.", cmp.Or(strings.Join(kinds, ", "), "none"))
-	return slices.Concat([]string{effects}, caveats.Lines(s.Aimed, true), races.Lines(s.Orders, true))
+	return slices.Concat([]string{effects}, s.patternFaults(), caveats.Lines(s.Aimed, true), races.Lines(s.Orders, true))
+}
+
+// patternFaults says how many faults each pattern has wasted.
+func (s *Seeds) patternFaults() []string {
+	var parts []string
+	for _, name := range slices.Sorted(maps.Keys(s.PatternFaults)) {
+		t := s.PatternFaults[name]
+		parts = append(parts, fmt.Sprintf("%s %d/%d/%d", name, t.Armed, t.Fired, t.Mattered))
+	}
+	return listLine("Faults of each pattern that were planned/fired/had an effect", parts)
 }
 
 // Extent counts the runs of a hunt, and its seeds if some had several runs.

@@ -135,3 +135,19 @@ func TestUndecidedRunsDoNotLowerTheBound(t *testing.T) {
 	assert.Contains(t, p.Lines, "Bugs rarer than 1 in 2 seeds may remain.")
 	assert.Contains(t, p.Warnings[0].Message, "190 of 200 runs have no verdict")
 }
+
+func TestAPassWarnsIfMostKillsMissed(t *testing.T) {
+	warningsOf := func(pattern string, planned, fired int) (messages []string) {
+		counts := map[string]outcome.Totals{pattern: {Armed: planned, Fired: fired}}
+		r := passOf(nil, campaign.Run{PatternFaults: counts})
+		for _, w := range r.untested() {
+			assert.Equal(t, warnings.FaultUntested, w.Kind)
+			messages = append(messages, w.Message)
+		}
+		return messages
+	}
+	assert.Equal(t, []string{"most faults of kills missed: 40 were planned, and 12 fired"}, warningsOf("kills", 40, 12))
+	assert.Empty(t, warningsOf("kills", 40, 20))
+	assert.Empty(t, warningsOf("kills", 10, 2), "that may be chance")
+	assert.Empty(t, warningsOf("late-holder", 40, 12), "nobody has asked for it")
+}

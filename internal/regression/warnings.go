@@ -64,6 +64,11 @@ func (r *Result) untested() (all []reports.Warning) {
 			all = append(all, w)
 		}
 	}
+	for _, m := range verdict.FaultsOf(s.Results()).Missed() {
+		w := Warning(warnings.FaultUntested, m.Request, "%s", m)
+		w.Remedy = "keep the program working for the whole duration; a fault misses if its target has ended or is down, or the event that it waits for does not come"
+		all = append(all, w)
+	}
 	for _, sweep := range s.Sweeps {
 		if sweep.Finished == 0 {
 			all = append(all, Warning(warnings.FaultUntested, "crash sweep", "the crash sweep is %s", sweep))

@@ -18,6 +18,8 @@ type Faults struct {
 	Runs  int
 	All   map[string]outcome.Totals
 	Asked map[string]outcome.Totals // the part that the user has asked for
+	// Requests has those of each entry of the setting with, such as kills.
+	Requests map[string]outcome.Totals
 }
 
 // FaultsOf returns those of the hunt that has these results. The last is that of the hunt as a whole.
@@ -64,6 +66,30 @@ func (f Faults) Unfired(alsoAsked ...fault.Kind) (all []Unfired) {
 		idle := u.Totals.Fired == 0 || u.Totals.Mattered == 0 && kind.IsOptional()
 		if u.Vacuous || u.Asked && idle || total.Fired == 0 && total.Armed > fewPlanned {
 			all = append(all, u)
+		}
+	}
+	return all
+}
+
+// Missed is a request of the user, such as kills, most of whose faults did not fire.
+type Missed struct {
+	Request string
+	Totals  outcome.Totals
+}
+
+func (m Missed) String() string {
+	return fmt.Sprintf("most faults of %s missed: %d were planned, and %d fired", m.Request, m.Totals.Armed, m.Totals.Fired)
+}
+
+// enoughPlanned is how many faults show that most of them miss. With fewer, that may be chance.
+const enoughPlanned = 16
+
+// Missed returns those requests, by name. One whose faults never fired is left to Unfired.
+func (f Faults) Missed() (all []Missed) {
+	for _, name := range slices.Sorted(maps.Keys(f.Requests)) {
+		t := f.Requests[name]
+		if t.Armed >= enoughPlanned && t.Fired > 0 && 2*t.Fired < t.Armed {
+			all = append(all, Missed{name, t})
 		}
 	}
 	return all

@@ -119,6 +119,8 @@ type Run struct {
 	Asked map[string]outcome.Totals `json:"asked,omitzero"`
 	// Patterns says how many faults of each pattern of the plan have fired.
 	Patterns map[string]int `json:"patterns,omitempty"`
+	// PatternFaults counts the faults of each pattern in all runs of the seed. Faults lacks those of further runs that did not fire.
+	PatternFaults map[string]outcome.Totals `json:"pattern_faults,omitempty"`
 	// Aimed is that of the outcome.
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 	// Orders is that of the outcome.
@@ -286,7 +288,7 @@ func recordOf(j job, a trial.Answer) Run {
 	}
 	x.recordAsked(of.Scenario, out.Faults)
 	x.Patterns, x.Aimed, x.Orders, x.Writes = firedByPattern(out.Faults), out.Aimed, out.Orders, out.Writes
-	x.ThreadPoints = out.ThreadPoints
+	x.ThreadPoints, x.PatternFaults = out.ThreadPoints, addByPattern(nil, out.Faults)
 	for _, f := range out.Findings() {
 		x.Seen = append(x.Seen, sightOf(f))
 	}
@@ -306,6 +308,9 @@ func recordOfSeed(j job, r seedResult) Run {
 		x.Repeat = &repeat[Run]{r.Repeat.Name, without}
 	}
 	x.FurtherRuns, x.Ledger, x.Shared = r.Further, append(x.Ledger, r.Ledger...), r.Shared
+	if r.PatternFaults != nil {
+		x.PatternFaults = r.PatternFaults
+	}
 	for _, f := range r.Others {
 		if !slices.Contains(x.Seen, f) {
 			x.Seen = append(x.Seen, f)

@@ -40,6 +40,8 @@ type seedResult struct {
 	Ledger []recorded.Entry  `json:"ledger,omitempty"`
 	Doubts []history.Warning `json:"doubts,omitempty"`
 	Shared []sharedRun       `json:"shared,omitempty"`
+	// PatternFaults counts the faults of all those runs.
+	PatternFaults map[string]outcome.Totals `json:"pattern_faults,omitempty"`
 	// Later are the runs that have failed after the one that stands for the seed: see goesOn.
 	Later []judgedRun `json:"later,omitempty"`
 	// First is set if a further run stands for the seed. A strategy learns from the run that it has asked for.
@@ -97,6 +99,9 @@ func (c *Config) merge(runs []judgedRun) seedResult {
 	r, others := seedResult{judgedRun: runs[0], Further: len(runs) - 1}, runs[1:]
 	if i := c.standing(runs); i > 0 {
 		r.judgedRun, r.First, others = runs[i], &runs[0].Answer, slices.Concat(runs[:i], runs[i+1:])
+	}
+	for _, run := range runs {
+		r.PatternFaults = addByPattern(r.PatternFaults, run.Outcome.Faults)
 	}
 	out := *r.Outcome // the runner may keep the original for an audit
 	out.Warnings, r.Outcome = slices.Clip(out.Warnings), &out

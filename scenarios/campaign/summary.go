@@ -68,6 +68,8 @@ type Summary struct {
 	Seeds map[string][]scenarios.Seed `json:"seeds,omitempty"`
 	// Patterns counts the runs and findings of each pattern of faults.
 	Patterns map[string]recorded.PatternCount `json:"patterns,omitempty"`
+	// PatternFaults counts the faults of each pattern, in all runs of all seeds.
+	PatternFaults map[string]outcome.Totals `json:"pattern_faults,omitempty"`
 	// Aimed is the sum of Outcome.Aimed.
 	Aimed map[string]map[string]int `json:"aimed,omitempty"`
 	// Orders is the sum of Outcome.Orders.
@@ -112,7 +114,7 @@ func newSummary(accept []string) Summary {
 		Verdicts: map[string]int{}, Threats: map[string]int{}, Measured: map[string]outcome.Spread{}, Faults: map[string]outcome.Totals{}, Examined: map[string]int{},
 		Failing: map[string]int{}, Accepted: map[string]int{}, Marks: map[string]int{}, Card: card.Tally{}, Recovery: recovery.Tally{},
 		Seeds: map[string][]scenarios.Seed{}, Patterns: map[string]recorded.PatternCount{}, Survey: newSurvey(),
-		asked: map[string]outcome.Totals{}, shared: map[string]bool{},
+		asked: map[string]outcome.Totals{}, shared: map[string]bool{}, PatternFaults: map[string]outcome.Totals{},
 	}
 	for _, rule := range accept {
 		s.Accepted[rule] = 0

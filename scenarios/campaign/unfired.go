@@ -12,7 +12,7 @@ import (
 )
 
 func (s *Summary) faultTotals() verdict.Faults {
-	return verdict.Faults{Runs: s.Runs, All: s.Faults, Asked: s.asked}
+	return verdict.Faults{Runs: s.Runs, All: s.Faults, Asked: s.asked, Requests: s.requestTotals()}
 }
 
 // countFaults adds the faults of a run to the totals.

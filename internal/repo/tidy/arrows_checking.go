@@ -133,6 +133,7 @@ var checkingArrows = []Arrow{
 	{"bench/raft", nil, "leaf: it runs a build of zoobreak as a command"},
 	{"bench/reported", to("go.yaml.in/yaml/v3"), "reads its table of bugs, and runs a build of zoobreak as a command"},
 	{"bench/recipes", to("bench/recipes/coord bench/recipes/services"), "lists the mistakes, and runs the tests of that package as commands"},
+	{"bench/recipes", to("history/outcome"), "adds up the faults of each pattern"},
 	{"bench/recipes/coord", to("github.com/go-zookeeper/zk"), "recipes as a user would write them"},
 	{"bench/recipes/services", to("github.com/go-zookeeper/zk bench/recipes/coord"), "services as a user would write them"},
 	{"bench/snapshots", nil, "leaf: it runs builds of zoobreak as commands"},

@@ -11,12 +11,15 @@ type Description struct {
 	Needs         []string
 }
 
-// Descriptions returns those of the table's rows, and then of the episodes, as plain text.
+// Descriptions returns those of the table's rows, of merged patterns, and then of the episodes, as plain text.
 func Descriptions() (all []Description) {
 	for _, s := range table {
 		for _, p := range s.rows {
 			all = append(all, descriptionOf(p.Name, p.Summary, p.Needs))
 		}
+	}
+	for _, m := range merged {
+		all = append(all, Description{Name: m.name, Summary: "Only stored plans have this name. Its faults are now drawn by " + m.into.Name + "."})
 	}
 	for _, k := range episodeKinds {
 		all = append(all, descriptionOf("episode/"+k.name, k.summary, k.needs))

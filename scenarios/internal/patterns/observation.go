@@ -26,6 +26,8 @@ type Observation struct {
 	// Only a run that is made to observe has these two, because they take hooks that other runs lack.
 	Unguarded []string         `json:"unguarded,omitempty"` // the names of the classes that had such a request
 	Triggers  []triggers.Count `json:"triggers,omitempty"`
+	// Activity is set in such a run too, if the test may have asked for faults of clients.
+	Activity *triggers.Activity `json:"activity,omitempty"`
 
 	// Writes are those of an existing test whose replies can be lost, if the run has WatchedWrites.
 	Writes        []lostreply.Target `json:"writes,omitempty"`

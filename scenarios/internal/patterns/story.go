@@ -24,10 +24,11 @@ var custom = &Pattern{
 }
 
 var clientPauses = storyRow("pauses", always, []fault.Kind{fault.Pause},
-	"Up to three pauses, of clients too, as in a long garbage collection. A client mostly stops just after it has acquired a lock.")
+	"Up to three pauses, of clients too, as in a long garbage collection. A client mostly stops [at a lock or a request](#aiming-kills-and-pauses). "+
+		"With `thorough`, some seeds also pause a new holder for longer than its session.")
 
 var clientKills = storyRow("kills", always, CrashKinds,
-	"Up to three times a client is killed or loses power, and starts again, unless it has ended. "+
+	"Up to three times a client is killed or loses power, mostly [at a lock or a write](#aiming-kills-and-pauses). It starts again, unless it has ended. "+
 		"Its pending operations stay undecided.")
 
 var clientClocks = storyRow("clocks", always, defaults.ClockKinds,
@@ -56,6 +57,12 @@ func takeFromStory(d *Draft) {
 			d.Faults = append(d.Faults, c)
 		}
 	}
+}
+
+// IsOfStory reports whether a fault was drawn for an entry of with, such as kills, that is part of the story.
+func IsOfStory(c fault.Clause) bool {
+	p := rowOf(c)
+	return p != nil && p.inStory
 }
 
 // SetStory sets the Story. A user's story may repeat faults of a saved plan, which lose their names here and so become custom.

@@ -111,9 +111,16 @@ var table = []section{
 		silentReply,
 		frozenServer,
 		outlastedLimit,
-		pausedHolder,
 		stops,
 	}},
+}
+
+// merged has the released names of patterns that are now part of another. Stored plans have them, and explain knows them.
+var merged = []struct {
+	name string
+	into *Pattern
+}{
+	{"paused-holder", clientPauses},
 }
 
 // rows yields the patterns in the order of the table.
@@ -145,6 +152,10 @@ func init() {
 	byName[""], byName[recoveries.Name], byName[Simple] = custom, recoveries, simple
 	byName[reconnects.Name], longCut.further = reconnects, longCutInRecovery
 	byName["slow-ensemble"] = slowLeader // stored plans have this name, and the gate must keep the fault in their neighbors
+	byName[killsAndPauses.Name], ownRuns = killsAndPauses, append(ownRuns, killsAndPauses)
+	for _, m := range merged {
+		byName[m.name] = m.into
+	}
 }
 
 // OwnRuns returns the patterns that have a run of their own, in the order of those runs.
@@ -157,7 +168,11 @@ func rowOf(c fault.Clause) *Pattern {
 }
 
 // Draw lets each pattern draw whose turn it is, for the first run of a seed. The faults have yet to pass the gate.
-func (s *System) Draw(seed uint64) Drawn { return s.draw(seed, ofFirstRun...) }
+func (s *System) Draw(seed uint64) Drawn {
+	drawn := s.draw(seed, ofFirstRun...)
+	drawn.Faults = s.withoutMoved(drawn.Faults)
+	return drawn
+}
 
 // Due reports whether a seed has a turn of a pattern with a run of its own.
 func (s *System) Due(seed uint64, name string) bool {
@@ -188,6 +203,9 @@ func (s *System) DrawAlone(seed uint64, name string) Drawn {
 // Tests reports whether some faults make the run of a pattern worth its time. The gate may have removed its own.
 func Tests(name string, faults []fault.Clause) bool {
 	p := byName[name]
+	if p == killsAndPauses {
+		return slices.ContainsFunc(faults, isKillOrPause)
+	}
 	return p.Alone.Faultless || slices.ContainsFunc(faults, p.drew)
 }
 

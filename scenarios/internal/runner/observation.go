@@ -37,6 +37,8 @@ type Observing struct {
 	// Triggers are counted, those of a server from ServersFrom on.
 	Triggers    []aim.Trigger
 	ServersFrom time.Duration
+	// ActivityStep, if set, asks for the activity of the clients, in steps of that length.
+	ActivityStep time.Duration
 }
 
 // watchesWrites reports whether the run reads the stacks of an existing test from its start, which rules out a snapshot.
@@ -76,6 +78,9 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 		o.Warm, o.StartOnly = w.warmAt, o.Timetable.Before(w.warmAt)
 	}
 	w.observeSteps(&o, log)
+	if step := w.options.Observing.ActivityStep; step > 0 {
+		o.Activity = w.activity(log, step)
+	}
 	if w.options.Observing.Writes {
 		o.WatchedWrites, o.Writes = true, w.deployment.WriteTargets()
 	}
