@@ -57,6 +57,8 @@ type Habit struct {
 	Processes int `json:"processes"`
 	// Missing says that its reads found no node there. It may end when the node appears.
 	Missing bool `json:"missing,omitempty"`
+	// Personal says that its path seems to name its one process. The same work of another process may take its place.
+	Personal bool `json:"personal,omitempty"`
 }
 
 // Wait is the part of a plan that keeps all programs and the background writer running after the faults.

@@ -200,6 +200,11 @@ func TestCorrectProgramsThatChangeAfterAFault(t *testing.T) {
 		"its id has no digit": func(t turn) {
 			t.request("setData", map[bool]wire.Path{false: "/members/kqzw/beat", true: "/members/xrtp/beat"}[t.faulty])
 		},
+		"the next leader writes under its own name": func(t turn) {
+			if leads := t.faulty == (t.client == 2); leads || t.second == 0 {
+				t.request("setData", []wire.Path{"/status/first", "/status/second"}[t.client-1])
+			}
+		},
 		"it polls in place of a watch": func(t turn) {
 			t.request(map[bool]string{false: "getData", true: "exists"}[t.faulty], "/config")
 		},
@@ -215,6 +220,18 @@ func TestCorrectProgramsThatChangeAfterAFault(t *testing.T) {
 		stopped, weakened := judge(t, p, 0)
 		assert.Empty(t, append(stopped, weakened...), name)
 	}
+}
+
+func TestWorkUnderTheNamesOfProcessesMayPileUp(t *testing.T) {
+	writes := func(paths ...wire.Path) program {
+		return unlessStopped(func(t turn) { t.request("setData", paths[t.client-1]) })
+	}
+	stopped, _ := judge(t, writes("/status/a", "/status/b"), 1)
+	assert.Empty(t, stopped)
+	stopped, _ = judge(t, writes("/status/a", "/status/b"), 2)
+	assert.Len(t, stopped, 2)
+	stopped, _ = judge(t, writes("/app/heartbeat", "/app/report"), 1)
+	assert.Equal(t, []string{"habit-stopped: set /app/heartbeat"}, stopped, "different work")
 }
 
 func TestOneReactionToAReconnectIsNoReturn(t *testing.T) {

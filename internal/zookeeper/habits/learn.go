@@ -45,6 +45,9 @@ func (t *Traffic) Learn(since clock.Instant) (all []Habit) {
 		}
 	}
 	slices.SortFunc(all, func(a, b Habit) int { return a.compare(b.Class) })
+	for i, h := range all {
+		all[i].Personal = slices.ContainsFunc(all, func(other Habit) bool { return t.differByProcess(h.Class, other.Class) })
+	}
 	return slices.DeleteFunc(all, func(h Habit) bool { return t.needsContention(h.Class, since) })
 }
 
@@ -94,6 +97,17 @@ func byProcess(seen []sighting) (all [][]sighting) {
 		all[i] = append(all[i], s)
 	}
 	return all
+}
+
+// differByProcess reports whether two classes have one process each, and paths that are alike, such as /status/a and /status/b.
+func (t *Traffic) differByProcess(a, b Class) bool {
+	const commonStart = 3
+	areAlike := len(a.Of) == len(b.Of) && len(a.Of) > commonStart && a.Of[:commonStart] == b.Of[:commonStart]
+	if a.Kind != b.Kind || !areAlike || !differInOneName(a.Of, b.Of) {
+		return false
+	}
+	ofA, ofB := byProcess(t.seen[a]), byProcess(t.seen[b])
+	return len(ofA) == 1 && len(ofB) == 1 && ofA[0][0].process != ofB[0][0].process
 }
 
 // needsContention reports whether a class looks at ephemeral nodes that come and go, as a waiter for a lock does. A fault can

@@ -52,16 +52,12 @@ func (t *Traffic) statesOf(habits []Habit, times Times) (all []state) {
 	return all
 }
 
-// sightingsOf adds the classes that may be the habit under another name, since an id need not have a digit. Such a class is no
-// habit itself, and has appeared only after a fault, unless the run has never had the habit's own name.
+// sightingsOf adds those of the classes that may be the habit under another name, since an id need not have a digit.
 func (t *Traffic) sightingsOf(h Habit, habits []Habit) []sighting {
 	own := t.seen[h.Class]
 	all := slices.Clip(own)
 	for _, c := range t.classes() {
-		if c.Kind != h.Kind || !differInOneName(c.Of, h.Of) || slices.ContainsFunc(habits, func(other Habit) bool { return other.Class == c }) {
-			continue
-		}
-		if len(own) == 0 || t.seen[c][0].from >= t.firstFault {
+		if c.Kind == h.Kind && differInOneName(c.Of, h.Of) && t.standsIn(c, h, habits) {
 			all = append(all, t.seen[c]...)
 		}
 	}
@@ -69,6 +65,18 @@ func (t *Traffic) sightingsOf(h Habit, habits []Habit) []sighting {
 		sortByTime(all)
 	}
 	return all
+}
+
+// standsIn reports whether a class with a similar name can have taken the place of a habit. One that is no habit itself
+// must be new, or have become frequent, unless the run has never had the habit's own name.
+func (t *Traffic) standsIn(c Class, h Habit, habits []Habit) bool {
+	const frequent = 3
+	if i := slices.IndexFunc(habits, func(other Habit) bool { return other.Class == c }); i >= 0 {
+		return h.Personal && habits[i].Personal
+	}
+	seen := t.seen[c]
+	isFrequent := len(seen) >= frequent && seen[len(seen)-frequent].from > t.healed
+	return len(t.seen[h.Class]) == 0 || seen[0].from >= t.firstFault || isFrequent
 }
 
 // differInOneName reports whether two paths are equal but for one of their names.
