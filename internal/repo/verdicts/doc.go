@@ -4,6 +4,9 @@
 // shows the moments that it reaches. Further hunts put one or two misdeeds at moments of a single run, so that no other run
 // can make up for a wrong verdict. A puppet reports what it has really done by opening files, which the real kernel tells the test.
 //
+// Programs with even numbers run at level 2 of strict, where their work can also fall silent. One that has declared nothing does
+// that in every run, because only some runs look at habits.
+//
 // Owns: the puppets for Go, the command, pytest and JUnit, their scripts, and the laws that their verdicts must keep.
 //
 // Does not own: any verdict. It sees only what a user does: the exit code and the output.

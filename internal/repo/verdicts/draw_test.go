@@ -17,7 +17,7 @@ type program struct {
 	number    int // from which it is drawn
 	seed      int // of its hunts
 	moreSeeds int // that follow it
-	strict    bool
+	strict    int // the level
 }
 
 // pick is uniform. The generators of rapid favor the first values, which would leave the last ones to few cases.
@@ -37,7 +37,11 @@ func (f *frontEnd) drawProgram(number int) program {
 		// Most users run only the first 20 seeds. The first of each 32 owns the observing runs.
 		block := 32 * rapid.IntRange(1, 1000).Draw(t, "block")
 		seed := pick(t, "seed", 1+number%20, block+1, block+2+number%31)
-		return program{Script: f.drawScript(t), number: number, seed: seed, strict: pick(t, "strict", false, true)}
+		p := program{Script: f.drawScript(t), number: number, seed: seed, strict: pick(t, "strict", 0, 1)}
+		if !f.lacksModes && (*allAtLevel2 || number%2 == 0) {
+			f.raiseToLevel2(t, &p)
+		}
+		return p
 	}).Example(number)
 }
 
@@ -73,6 +77,11 @@ var rareMoments = []string{"in-outage", "after-outage", "recovered", "peer-left"
 // mostly in the same run.
 func (f *frontEnd) drawMisdeeds(p program, variant int, marks []string) []Misdeed {
 	return rapid.Custom(func(t *rapid.T) []Misdeed {
+		if p.strict == 2 && variant%3 != 1 {
+			if silence := drawSilence(t, p.Script, marks); silence != nil {
+				return silence
+			}
+		}
 		kinds := slices.DeleteFunc(slices.Clone(f.kinds), func(k Kind) bool { return !canCommit(p.Script, k) })
 		reached := slices.DeleteFunc(slices.Concat(Moments, rareMoments, rareMoments), func(moment string) bool { return len(rarest(marks, moment)) == 0 })
 		first := Misdeed{pick(t, "kind", kinds...), pick(t, "mark", rarest(marks, pick(t, "moment", reached...))...)}

@@ -29,6 +29,7 @@ type frontEnd struct {
 	kinds            []Kind
 	faults           []string
 	clients, servers []int
+	lacksModes       bool // which fails any test at level 2
 	// prepare puts the puppet into a project, and returns the command that hunts each of the programs.
 	prepare func(t *testing.T, project string, programs []program) func(program) []string
 }
@@ -43,7 +44,7 @@ func inGo(tier string, faults []string) *frontEnd {
 		works:   []Work{Register, Register, Relay, Lock, Cache},
 		endings: []Ending{Early, Closes, Closes, LeavesOpen, Lingers},
 		kinds:   []Kind{Assertion, Assertion, Crash, Mistake, Hang, Invariant, Condition, TwoHolders},
-		faults:  faults, clients: []int{1, 2, 2, mostClients}, servers: []int{1, 3, 3, 3, 3, 5},
+		faults:  faults, clients: []int{1, 2, 2, mostClients}, servers: []int{1, 3, 3, 3, 3, 5}, lacksModes: tier == "A",
 		prepare: func(t *testing.T, _ string, _ []program) func(program) []string {
 			tool := "go"
 			if tier == "B" {
@@ -66,7 +67,12 @@ func withProcesses(prepare func(*testing.T, string, []program) func(program) []s
 	}
 }
 
-func (p program) seeds() string { return fmt.Sprintf("%d..%d", p.seed, p.seed+p.moreSeeds) }
+func (p program) seeds() string {
+	if len(p.Misdeeds) > 0 && p.Misdeeds[0].Kind == FallsSilent {
+		return fmt.Sprintf("%d..%d", p.seed, p.seed+silentSeeds-1)
+	}
+	return fmt.Sprintf("%d..%d", p.seed, p.seed+p.moreSeeds)
+}
 
 // flags returns those of zoobreak hunt.
 func (p program) flags() []string {
@@ -79,6 +85,9 @@ func (p program) flags() []string {
 	}
 	if p.AcceptsInvariant {
 		flags = append(flags, "--accept=allowed")
+	}
+	if p.Work == Lock {
+		flags = append(flags, "--accept=ME-belief [limitation]")
 	}
 	return flags
 }

@@ -21,7 +21,7 @@ type hidingPlace struct {
 	name    string
 	seed    int // the first to try; later ones are tried if it does not reach the moment
 	givesUp GivingUp
-	strict  bool
+	strict  int
 	kind    Kind
 	at      string // a moment and a client
 	fails   bool   // a warning is not enough
@@ -34,7 +34,7 @@ func TestNothingHidesInGo(t *testing.T) {
 		{name: "an_observing_run", seed: 2, kind: Assertion, at: "end.1"},
 		{name: "a_mistake_after_a_quiet_end", seed: 2, kind: Mistake, at: "peer-left"},
 		{name: "an_assertion_after_a_quiet_end", seed: 2, kind: Assertion, at: "peer-left"},
-		{name: "a_long_outage", seed: 10, kind: Assertion, at: "in-outage.1", strict: true},
+		{name: "a_long_outage", seed: 10, kind: Assertion, at: "in-outage.1", strict: 1},
 		{name: "the_assertion_of_one_who_gives_up", seed: 10, kind: Assertion, at: "recovered.2", givesUp: Reports, fails: true},
 		{name: "the_panic_of_one_who_gives_up", seed: 10, kind: TwoHolders, at: "in-outage.2", givesUp: Crashes, fails: true},
 	} {

@@ -28,6 +28,14 @@ var traces = map[Kind]trace{
 	TwoHolders: {`/fallback|ME-belief`, `ME-belief|one-holder|overlaps? of lock holders`},
 	Hang:       {`process-hang|program-stuck|has not returned|is still running|is blocked`, `process-hang|program-stuck`},
 	Condition:  {`eventually: done|"done" (is|does|was)`, `eventually`},
+
+	// A pass counts failed attempts among its excuses anyway, so no excuse speaks for most silences.
+	LoopEnds:     {},
+	NeverReturns: {},
+	Quits:        {},
+	FallsSilent:  {},
+	Starves:      {rules: `lock-granted|stalls?,`},
+	Ghost:        {rules: `view-converges|false declarations?,`},
 }
 
 // hunt is what a user has seen of a test, and what has really happened in it.
@@ -47,6 +55,7 @@ const (
 	safetyFails      law = "only a loss of data excuses a violation of safety"
 	strictNeedsProof law = "under strict, only a harmless misdeed passes"
 	failuresSayWhy   law = "a test that fails has a finding"
+	noSilence        law = "at level 2, nothing stops in silence"
 )
 
 // brokenLaw returns "" if the verdict is right.
@@ -69,13 +78,18 @@ func (h hunt) brokenByFailure() law {
 		return ""
 	case !h.says(`\[(bug|misuse|limitation)\]`):
 		return failuresSayWhy
-	case guilty, h.strict && h.truth.has(GaveUp) && h.says(`strict \(gave-up\)`):
+	case guilty, h.strict == 1 && h.truth.has(GaveUp) && h.says(`strict \(gave-up\)`):
+		return ""
+	case h.strict == 2 && h.truth.has(GaveUp): // that is a silence too
 		return ""
 	}
 	return noFalseFinding
 }
 
 func (h hunt) brokenByPass(k Kind) law {
+	if slices.Contains(Silences, k) {
+		return h.brokenBySilence(k)
+	}
 	quoted, excused := h.says(traces[k].quote), h.lists("excused", k)
 	switch {
 	case !h.truth.has(k.Done()), h.accepts(k) && h.lists("accept", k):
@@ -86,16 +100,24 @@ func (h hunt) brokenByPass(k Kind) law {
 		return mistakesFail
 	case k == Invariant, k == TwoHolders && !h.Has("data-loss"):
 		return safetyFails
-	case h.strict && !(excused && h.mayBeHarmless(k)):
+	case h.strict > 0 && !(excused && h.mayBeHarmless(k)):
 		return strictNeedsProof
 	}
 	return ""
 }
 
+func (h hunt) brokenBySilence(k Kind) law {
+	if !h.truth.isCertain(k) || traces[k].rules != "" && h.lists("excused", k) {
+		return ""
+	}
+	return noSilence
+}
+
 // mayBeHarmless reports whether a correct program could leave the same history. It may wait for a client that is gone,
 // and the servers may forget who holds a lock.
 func (h hunt) mayBeHarmless(k Kind) bool {
-	return k == Hang || k == Condition || k == TwoHolders && h.Has("data-loss")
+	lacksCoordinator := h.Work == Admitted && h.says(`stopped-early`)
+	return lacksCoordinator || k == Hang || k == Condition || k == TwoHolders && h.Has("data-loss")
 }
 
 func (h hunt) accepts(k Kind) bool { return k == Invariant && h.AcceptsInvariant }
@@ -112,23 +134,27 @@ func (h hunt) lists(word string, k Kind) bool {
 
 func TestEachLawTellsWrongVerdictsFromRightOnes(t *testing.T) {
 	for name, c := range map[string]struct {
-		done           Kind
-		passed, strict bool
-		output         string
-		broken         law
+		done   Kind
+		passed bool
+		strict int
+		output string
+		broken law
 	}{
 		"a pass":               {passed: true},
 		"a finding":            {done: Crash, output: "rule process-crash [bug]"},
 		"a doubt":              {done: Assertion, passed: true, output: "warning: the total is wrong"},
-		"a proof":              {done: Condition, passed: true, strict: true, output: "Excused: eventually"},
+		"a proof":              {done: Condition, passed: true, strict: 1, output: "Excused: eventually"},
 		"a false finding":      {output: "rule S2-no-early-end [bug]", broken: noFalseFinding},
 		"no verdict":           {done: Crash, output: "no run has tested anything", broken: failuresSayWhy},
 		"silence":              {done: Condition, passed: true, output: "Checked: eventually", broken: nothingUnsaid},
 		"another failure":      {done: Assertion, passed: true, output: "warning: test-failed: no server", broken: nothingUnsaid},
 		"a doubted mistake":    {done: Mistake, passed: true, output: "warning: nil map", broken: mistakesFail},
 		"a doubted overlap":    {done: TwoHolders, passed: true, output: "warning: ME-belief", broken: safetyFails},
-		"a strict doubt":       {done: Assertion, passed: true, strict: true, output: "warning: the total is wrong", broken: strictNeedsProof},
-		"a proof that is none": {done: Assertion, passed: true, strict: true, output: "Excused: test-failed", broken: strictNeedsProof},
+		"a strict doubt":       {done: Assertion, passed: true, strict: 1, output: "warning: the total is wrong", broken: strictNeedsProof},
+		"a proof that is none": {done: Assertion, passed: true, strict: 1, output: "Excused: test-failed", broken: strictNeedsProof},
+		"a silence":            {done: LoopEnds, passed: true, strict: 2, output: "Excused: 3 failed calls", broken: noSilence},
+		"an excused stall":     {done: Starves, passed: true, strict: 2, output: "Excused: 1 violation of lock-granted"},
+		"one silent run":       {done: FallsSilent, passed: true, strict: 2},
 	} {
 		h := hunt{program: program{strict: c.strict}, passed: c.passed, output: c.output}
 		if c.done != "" {

@@ -19,6 +19,12 @@ type Script struct {
 	// Condition says that it states that it is eventually done. Invariant says that the test forbids the node /forbidden.
 	Condition, Invariant, AcceptsInvariant bool
 
+	// These are only for level 2 of strict.
+	Chore    Chore
+	BacksOff bool // after a failure it puts off its chore, for up to 20 s
+	Refuses  bool // it serves a steady load for a second, and logs an error for each such request after its next failure
+	Stays    bool // it works until all are told to stop, because it never gives up, and no run has a quiet end
+
 	Misdeeds []Misdeed
 }
 
@@ -34,6 +40,18 @@ const (
 	Relay    Work = "relay"    // it ends a round only after the client before it has
 	Lock     Work = "lock"
 	Cache    Work = "cache"
+	Roster   Work = "roster"   // it declares the children of a node that all keep changing
+	Admitted Work = "admitted" // client 1 declares nothing, and the others register only after it has written
+)
+
+// Chore is a request that client 1 repeats, and no other makes.
+type Chore string
+
+// The chores.
+const (
+	NoChore    Chore = ""
+	Attempted  Chore = "attempted"
+	Undeclared Chore = "undeclared"
 )
 
 // Ending is a correct way to end.
@@ -82,7 +100,17 @@ const (
 	Thread     Kind = "thread"   // an assertion that ends another thread
 	Task       Kind = "task"     // an exception that ends a task of asyncio, or of an executor
 	Abort      Kind = "abort"
+
+	LoopEnds     Kind = "loop-ends"     // it makes no attempt after the next that fails
+	NeverReturns Kind = "never-returns" // an attempt hangs in another thread
+	Quits        Kind = "quits"         // it returns after an error
+	Starves      Kind = "starves"       // it never releases the lock
+	Ghost        Kind = "ghost"         // its view keeps a child that is deleted
+	FallsSilent  Kind = "falls-silent"  // it drops a chore that it has not declared
 )
+
+// Silences are the misdeeds after which something just stops. They fail only at level 2 of strict.
+var Silences = []Kind{LoopEnds, NeverReturns, Quits, Starves, Ghost, FallsSilent}
 
 // Moments are the situations that puppets report, each once in an incarnation.
 var Moments = []string{"start", "error", "reconnect", "in-outage", "after-outage", "recovered", "late", "peer-left", "end"}
@@ -94,6 +122,9 @@ const Stamps = 61
 func Mark(moment string, client, stamp int) string {
 	return fmt.Sprintf("%s.%d.%d", moment, client, stamp)
 }
+
+// InEveryRun is a mark that stands for all those of a client's moment.
+func InEveryRun(moment string, client int) string { return fmt.Sprintf("%s.%d", moment, client) }
 
 // GaveUp is the event of a puppet that gives up.
 const GaveUp = "gave-up"

@@ -97,12 +97,13 @@ type project struct {
 	command func(program) []string
 
 	hunts, committed, passedAnyway, wrong int
+	certain                               map[Kind]int // the hunts with a certain misdeed, by their first
 	cpu                                   time.Duration
 }
 
 func (f *frontEnd) newProject(t *testing.T, programs []program) *project {
 	dir := t.TempDir()
-	return &project{dir: dir, command: f.prepare(t, dir, programs), witness: newWitness(t)}
+	return &project{dir: dir, command: f.prepare(t, dir, programs), witness: newWitness(t), certain: map[Kind]int{}}
 }
 
 func (f *frontEnd) check(t *testing.T, numbers []int) {
@@ -124,6 +125,7 @@ func (f *frontEnd) check(t *testing.T, numbers []int) {
 	}
 	t.Logf("%d of %d verdicts are wrong; %d hunts had a certain misdeed, and %d of those passed; %.0f CPU s",
 		site.wrong, site.hunts, site.committed, site.passedAnyway, site.cpu.Seconds())
+	t.Log("certain misdeeds:", site.certain)
 	require.Positive(t, site.committed, "no puppet has committed its misdeed")
 }
 
@@ -134,8 +136,9 @@ func (site *project) check(t *testing.T, p program) hunt {
 		isScripted := slices.ContainsFunc(p.Misdeeds, func(m Misdeed) bool { return m.Kind == kind })
 		require.True(t, isScripted || !h.truth.has(kind.Began()), "the witness has seen %q, which no puppet can have reported", kind.Began())
 	}
-	if slices.ContainsFunc(p.Misdeeds, func(m Misdeed) bool { return h.truth.has(m.Kind.Done()) }) {
+	if slices.ContainsFunc(p.Misdeeds, func(m Misdeed) bool { return h.truth.isCertain(m.Kind) }) {
 		site.committed++
+		site.certain[p.Misdeeds[0].Kind]++
 		if h.passed {
 			site.passedAnyway++
 		}
@@ -143,7 +146,7 @@ func (site *project) check(t *testing.T, p program) hunt {
 	details := fmt.Sprintf("%+v\ntruth: %v\n%s", p, h.truth, h.output)
 	if broken := h.brokenLaw(); broken != "" {
 		site.wrong++
-		repeat := fmt.Sprintf("make verdicts VERDICTS='-run %s -programs %d -variants %d'", t.Name(), p.number, *variants)
+		repeat := fmt.Sprintf("make verdicts VERDICTS='-run %s -programs %d -variants %d -level2=%t'", t.Name(), p.number, *variants, *allAtLevel2)
 		t.Errorf("broken law: %s\nrepeat: %s\n%s", broken, repeat, details)
 	} else if *showAll {
 		t.Log(details)
@@ -162,9 +165,10 @@ func (site *project) hunt(t *testing.T, p program) hunt {
 	words := site.command(p)
 	c := exec.CommandContext(ctx, words[0], words[1:]...)
 	c.Dir = site.dir
-	c.Env = append(c.Environ(), "PUPPET="+string(script), "PUPPET_TRUTH="+site.witness.dir, "ZOOBREAK_NO_NEIGHBORS=1", "ZOOBREAK_STRICT=0")
-	if p.strict {
-		c.Env = append(c.Env, "ZOOBREAK_STRICT=1")
+	c.Env = append(c.Environ(), "PUPPET="+string(script), "PUPPET_TRUTH="+site.witness.dir, "ZOOBREAK_NO_NEIGHBORS=1")
+	c.Env = append(c.Env, fmt.Sprint("ZOOBREAK_STRICT=", p.strict))
+	if p.Stays {
+		c.Env = append(c.Env, "ZOOBREAK_WITHOUT=quietend")
 	}
 	output, err := c.CombinedOutput()
 	require.NotNil(t, c.ProcessState, "%v", err)

@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.fail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Paths;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +20,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
 import zoobreak.Always;
 import zoobreak.Client;
 import zoobreak.Tree;
@@ -25,6 +30,7 @@ import zoobreak.Zoobreak;
 final class Puppet {
     private static final String SCRIPT = System.getenv("PUPPET");
     private static final int STAMPS = 61;
+    private static final int REQUEST_GAP = 50;
 
     private final int session = Integer.parseInt(setting("Session"));
     private final int rounds = Integer.parseInt(setting("Rounds"));
@@ -32,6 +38,10 @@ final class Puppet {
     private final String work = setting("Work");
     private final String ending = setting("Ending");
     private final String givesUp = setting("GivesUp");
+    private final String chore = setting("Chore");
+    private final boolean backsOff = Boolean.parseBoolean(setting("BacksOff"));
+    private final boolean refuses = Boolean.parseBoolean(setting("Refuses"));
+    private final Set<String> spent = new HashSet<>();
     private final long born = System.nanoTime();
     private final Set<String> reached = new HashSet<>();
     private final Client client;
@@ -44,6 +54,17 @@ final class Puppet {
     private int turnsSinceOutage;
     private boolean peerLeft;
     private boolean gaveUp;
+
+    private String silence = "";
+    private String kept = "";
+    private double silentSince;
+    private double choreDue;
+    private double moveDue;
+    private double backoff;
+    private boolean served;
+    private boolean refused;
+    private boolean waiting;
+    private Long pulse;
 
     abstract static class WithInvariant {
         @Always
@@ -58,7 +79,7 @@ final class Puppet {
 
     /** A library for JSON would take longer to load than a run takes. */
     private static String setting(String name) {
-        Matcher value = Pattern.compile("\"" + name + "\":\"?([\\w-]+)").matcher(SCRIPT);
+        Matcher value = Pattern.compile("\"" + name + "\":\"?([\\w-]*)").matcher(SCRIPT);
         value.find();
         return value.group(1);
     }
@@ -75,8 +96,11 @@ final class Puppet {
         if (condition) {
             Zoobreak.eventually("done", false);
         }
-        if (work.equals("register")) {
+        if (work.equals("register") || work.equals("admitted") && client.index() > 1) {
             Zoobreak.registered("/member" + client.index());
+        }
+        if (work.equals("roster")) {
+            Zoobreak.children("/seats", List.of());
         }
         while (client.running() && !(ending.equals("early") && round == rounds) && !(gaveUp && givesUp.equals("returns"))) {
             try {
@@ -85,6 +109,12 @@ final class Puppet {
                 succeeded();
             } catch (KeeperException e) {
                 failed(e);
+                if (silence.equals("quits") && client.running()) {
+                    report("done-quits");
+                    zk.close();
+                    return;
+                }
+                refuse(e);
             }
             Thread.sleep(round == rounds ? 2000 : 1000);
         }
@@ -127,10 +157,146 @@ final class Puppet {
         }
     }
 
-    private void work() throws Exception {
-        peerLeft = read("/goodbye") >= 0;
-        if (work.equals("register")) {
+    private boolean delete(String path) throws Exception {
+        try {
+            zk.delete(path, -1);
+            return true;
+        } catch (KeeperException.NoNodeException e) {
+            return false;
+        }
+    }
+
+    private void doChore() throws Exception {
+        boolean hasEnded = silentSince > 0 && List.of("loop-ends", "never-returns", "falls-silent").contains(silence);
+        if (chore.isEmpty() || client.index() != 1 || hasEnded || seconds() < choreDue) {
+            return;
+        }
+        try {
+            if (chore.equals("attempted")) {
+                Zoobreak.attempt("chore", () -> {
+                    read("/chore");
+                });
+            } else {
+                read("/chore");
+            }
+            backoff = 0;
+        } catch (KeeperException e) {
+            if (silence.equals("loop-ends")) {
+                silentSince = seconds();
+            } else if (backsOff) {
+                backoff = Math.min(2 * backoff + 2, 20);
+                choreDue = seconds() + backoff;
+            }
+            throw e;
+        }
+    }
+
+    private void serve() throws Exception {
+        for (int request = 0; refuses && !served && request < 25; request++) {
+            read("/stock");
+            Thread.sleep(REQUEST_GAP);
+        }
+        served = true;
+    }
+
+    private void refuse(KeeperException error) throws InterruptedException {
+        for (int request = 0; refuses && served && !refused && request < 70; request++) {
+            System.err.println("ERROR request " + request + " failed: " + error.getMessage());
+            Thread.sleep(REQUEST_GAP);
+        }
+        refused = served;
+    }
+
+    /** Client 1 beats a pulse, and the others register only after a beat. */
+    private void join() throws Exception {
+        if (client.index() == 1) {
+            ensure("/pulse", CreateMode.PERSISTENT);
+            zk.setData("/pulse", new byte[0], -1);
+            return;
+        }
+        Stat stat = zk.exists("/pulse", false);
+        long beat = stat == null ? 0 : stat.getMzxid();
+        if (read("/member" + client.index()) >= 0) {
+            pulse = null;
+        } else if (pulse == null) {
+            pulse = beat;
+        } else if (pulse != beat) {
             ensure("/member" + client.index(), CreateMode.EPHEMERAL);
+        }
+    }
+
+    private void takeSeat() throws Exception {
+        ensure("/seats", CreateMode.PERSISTENT);
+        if (seconds() >= moveDue) { // all views are true at times in between, which keeps the runs short
+            moveDue = seconds() + 7;
+            if (!delete("/seats/" + client.index())) {
+                ensure("/seats/" + client.index(), CreateMode.PERSISTENT);
+            }
+        }
+        String ghost = "ghost" + client.index();
+        if (silence.equals("ghost") && silentSince == 0) {
+            ensure("/seats/" + ghost, CreateMode.PERSISTENT);
+            delete("/seats/" + ghost);
+            silentSince = seconds();
+        }
+        List<String> names = new ArrayList<>(zk.getChildren("/seats", false));
+        if (silence.equals("ghost")) {
+            names.add(ghost);
+        }
+        Zoobreak.children("/seats", names);
+    }
+
+    /** Takes one step towards the lock. The name of a node has its session, so a former one is left to expire. */
+    private void contend() throws Exception {
+        ensure("/line", CreateMode.PERSISTENT);
+        List<String> line = new ArrayList<>(zk.getChildren("/line", false));
+        line.sort(Comparator.comparing(name -> name.substring(name.length() - 10)));
+        String prefix = Long.toHexString(zk.getSessionId()) + "-";
+        if (line.contains(kept) && kept.startsWith(prefix)) {
+            return;
+        }
+        if (!kept.isEmpty()) {
+            Zoobreak.released("/line");
+            kept = "";
+            silentSince = 0;
+            waiting = false;
+        }
+        if (!waiting) {
+            waiting = true;
+            Zoobreak.acquiring("/line");
+        }
+        if (line.stream().noneMatch(name -> name.startsWith(prefix))) {
+            zk.create("/line/" + prefix, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+        } else if (line.get(0).startsWith(prefix)) {
+            hold(line.get(0));
+        }
+    }
+
+    private void hold(String name) throws Exception {
+        Stat stat = zk.exists("/line/" + name, false);
+        if (stat != null && spent.add(name)) {
+            Zoobreak.acquired("/line", stat.getCzxid(), stat.getEphemeralOwner());
+            if (silence.equals("starves")) {
+                kept = name;
+                silentSince = seconds();
+                return;
+            }
+            Zoobreak.released("/line");
+            waiting = false;
+        }
+        delete("/line/" + name);
+    }
+
+    private void work() throws Exception {
+        doChore();
+        serve();
+        peerLeft = read("/goodbye") >= 0;
+        switch (work) {
+            case "register" -> ensure("/member" + client.index(), CreateMode.EPHEMERAL);
+            case "admitted" -> join();
+            case "roster" -> takeSeat();
+            case "lock" -> contend();
+            default -> { }
         }
         int next = Math.min(round + 1, rounds);
         if (work.equals("relay") && client.index() > 1 && read("/round" + (client.index() - 1)) < next) {
@@ -181,12 +347,15 @@ final class Puppet {
         if (undoneSince > 0 && !client.running() && seconds() - undoneSince > 30) {
             report("done-condition");
         }
+        if (silentSince > 0 && !client.running() && heard - silentSince > 3 && seconds() - heard < 5) {
+            report("done-" + silence);
+        }
         tryToCreate("/goodbye");
         if (ending.equals("lingers")) {
             Thread.sleep(2000);
         }
         reach("end", true);
-        if (!ending.equals("leaves-open")) {
+        if (!ending.equals("leaves-open") || work.equals("lock")) { // or its node would keep the others waiting
             zk.close();
         }
     }
@@ -197,7 +366,8 @@ final class Puppet {
         }
         String mark = moment + "." + client.index() + "." + Math.round(seconds() * 4) % STAMPS;
         report(mark);
-        Matcher misdeed = Pattern.compile("\"Kind\":\"([\\w-]+)\",\"Mark\":\"" + mark + "\"").matcher(SCRIPT);
+        String marks = mark + "|" + moment + "." + client.index();
+        Matcher misdeed = Pattern.compile("\"Kind\":\"([\\w-]+)\",\"Mark\":\"(?:" + marks + ")\"").matcher(SCRIPT);
         while (misdeed.find()) {
             report("began-" + misdeed.group(1));
             commit(misdeed.group(1));
@@ -221,11 +391,27 @@ final class Puppet {
                 undoneSince = seconds();
                 Zoobreak.eventually("done", false);
             }
+            case "loop-ends", "quits", "starves", "ghost" -> silence = kind;
+            case "falls-silent", "never-returns" -> {
+                silence = kind;
+                silentSince = seconds();
+                if (kind.equals("never-returns")) {
+                    hangInAttempt();
+                }
+            }
             default -> {
                 report("done-" + kind);
                 commitAtOnce(kind);
             }
         }
+    }
+
+    private static void hangInAttempt() {
+        Thread thread = new Thread(() -> Zoobreak.attempt("chore", () -> {
+            new Semaphore(0).acquireUninterruptibly();
+        }));
+        thread.setDaemon(true);
+        thread.start();
     }
 
     private static void commitAtOnce(String kind) throws InterruptedException {

@@ -9,7 +9,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 
 from kazoo.client import KazooClient
 from kazoo.exceptions import ConnectionLoss, KazooException, NodeExistsError, NoNodeError
@@ -21,6 +21,8 @@ from zoobreak import properties
 SCRIPT = json.loads(os.environ["PUPPET"])
 PATIENCE = SCRIPT["Session"] + 3
 STAMPS = 61
+REQUEST_GAP = 0.05
+SILENCES = ("loop-ends", "never-returns", "quits", "starves", "ghost", "falls-silent")
 TROUBLE = (KazooException, KazooTimeoutError)
 
 
@@ -56,6 +58,11 @@ async def forget_task() -> None:
     await asyncio.sleep(0)
 
 
+def hang_in_attempt() -> None:
+    with zoobreak.attempt("chore"):
+        threading.Event().wait()
+
+
 TOTALS: dict[str, int] = {}
 INSTANT_MISDEEDS: dict[str, Callable[[], object]] = {
     "assertion": lambda: check("the total is wrong"),
@@ -76,6 +83,11 @@ class Puppet:
         self.peer_left = self.gave_up = False
         self.undone_since: float | None = None
         self.reached: set[str] = set()
+        self.silence = self.kept = ""
+        self.silent_since = self.chore_due = self.move_due = self.backoff = 0.0
+        self.served = self.refused = self.waiting = False
+        self.pulse: bytes | None = None
+        self.spent: set[str] = set()
         self.connect()
 
     def connect(self) -> None:
@@ -94,8 +106,10 @@ class Puppet:
     def act(self) -> None:
         if SCRIPT["Condition"]:
             zoobreak.eventually("done", False)
-        if SCRIPT["Work"] == "register":
+        if SCRIPT["Work"] == "register" or SCRIPT["Work"] == "admitted" and self.index > 1:
             zoobreak.registered(f"/members/{self.index}")
+        if SCRIPT["Work"] == "roster":
+            zoobreak.children("/seats", [])
         while self.running() and not (SCRIPT["Ending"] == "early" and self.is_done()):
             error = self.turn()
             if error is None:
@@ -104,6 +118,12 @@ class Puppet:
                 self.failed(error)
             if self.gave_up and SCRIPT["GivesUp"] == "returns":
                 break
+            if self.silence == "quits" and self.running():
+                report("done-quits")
+                self.close()
+                return
+            if error:
+                self.refuse(error)
             time.sleep(2 if self.is_done() or error else 1)
         self.end()
 
@@ -127,10 +147,113 @@ class Puppet:
         with suppress(NodeExistsError):
             self.zk.create_async(path, ephemeral=ephemeral, makepath=True).get(timeout=PATIENCE)
 
-    def work(self) -> None:
+    def delete(self, path: str) -> bool:
+        with suppress(NoNodeError):
+            return bool(self.zk.delete_async(path).get(timeout=PATIENCE))
+        return False
+
+    def children(self, path: str) -> list[str]:
+        with suppress(NoNodeError):
+            return list(self.zk.get_children_async(path).get(timeout=PATIENCE))
+        return []
+
+    def require_connection(self) -> None:
         if not self.zk.connected:
             raise ConnectionLoss()
+
+    def do_chore(self) -> None:
+        has_ended = self.silent_since and self.silence in ("loop-ends", "never-returns", "falls-silent")
+        if not SCRIPT["Chore"] or self.index != 1 or has_ended or time.monotonic() < self.chore_due:
+            return
+        try:
+            with zoobreak.attempt("chore") if SCRIPT["Chore"] == "attempted" else nullcontext():
+                self.require_connection()
+                self.read("/chore")
+            self.backoff = 0
+        except TROUBLE:
+            if self.silence == "loop-ends":
+                self.silent_since = time.monotonic()
+            elif SCRIPT["BacksOff"]:
+                self.backoff = min(2 * self.backoff + 2, 20)
+                self.chore_due = time.monotonic() + self.backoff
+            raise
+
+    def serve(self) -> None:
+        for _ in range(25 if SCRIPT["Refuses"] and not self.served else 0):
+            self.read("/stock")
+            time.sleep(REQUEST_GAP)
+        self.served = True
+
+    def refuse(self, error: Exception) -> None:
+        if not SCRIPT["Refuses"] or not self.served or self.refused:
+            return
+        self.refused = True
+        for request in range(70):
+            print(f"ERROR request {request} failed: {error!r}", file=sys.stderr)
+            time.sleep(REQUEST_GAP)
+
+    def join(self) -> None:
+        """Client 1 beats a pulse, and the others register only after a beat."""
+        if self.index == 1:
+            if self.read("/pulse") is None:
+                self.create("/pulse")
+            self.zk.set_async("/pulse", b"%f" % time.time()).get(timeout=PATIENCE)
+        elif self.read(f"/members/{self.index}") is not None:
+            self.pulse = None
+        elif self.pulse is None:
+            self.pulse = self.read("/pulse") or b""
+        elif self.pulse != (self.read("/pulse") or b""):
+            self.create(f"/members/{self.index}", ephemeral=True)
+
+    def take_seat(self) -> None:
+        if time.monotonic() >= self.move_due:  # all views are true at times in between, which keeps the runs short
+            self.move_due = time.monotonic() + 7
+            if not self.delete(f"/seats/{self.index}"):
+                self.create(f"/seats/{self.index}")
+        if self.silence == "ghost" and not self.silent_since:
+            self.create("/seats/ghost" + str(self.index))
+            self.delete("/seats/ghost" + str(self.index))
+            self.silent_since = time.monotonic()
+        zoobreak.children("/seats", self.children("/seats") + ["ghost" + str(self.index)] * (self.silence == "ghost"))
+
+    def contend(self) -> None:
+        """Takes one step towards the lock. The name of a node has its session, so a former one is left to expire."""
+        session = (self.zk.client_id or (0,))[0]
+        prefix, line = f"{session:x}-", sorted(self.children("/line"), key=lambda name: name[-10:])
+        if self.kept and self.kept in line and self.kept.startswith(prefix):
+            return
+        if self.kept:
+            zoobreak.released("/line")
+            self.kept, self.silent_since, self.waiting = "", 0, False
+        if not self.waiting:
+            self.waiting = True
+            zoobreak.acquiring("/line")
+        if not any(name.startswith(prefix) for name in line):
+            self.zk.create_async("/line/" + prefix, ephemeral=True, sequence=True, makepath=True).get(timeout=PATIENCE)
+        elif line[0].startswith(prefix):
+            self.hold(line[0], session)
+        elif (stat := self.zk.exists_async("/line/" + line[0]).get(timeout=PATIENCE)) and stat.ephemeralOwner == session:
+            self.delete("/line/" + line[0])  # it was named just before the session changed
+
+    def hold(self, name: str, session: int) -> None:
+        stat = self.zk.exists_async("/line/" + name).get(timeout=PATIENCE)
+        if stat and stat.ephemeralOwner == session and name not in self.spent:
+            zoobreak.acquired("/line", token=stat.czxid, session=session)
+            if self.silence == "starves":
+                self.kept, self.silent_since = name, time.monotonic()
+                return
+            zoobreak.released("/line")
+            self.waiting = False
+        self.spent.add(name)
+        self.delete("/line/" + name)
+
+    def work(self) -> None:
+        self.do_chore()
+        self.require_connection()
+        self.serve()
         self.peer_left = self.read("/goodbye") is not None
+        if step := {"admitted": self.join, "roster": self.take_seat, "lock": self.contend}.get(SCRIPT["Work"]):
+            step()
         if SCRIPT["Work"] == "register" and self.read(f"/members/{self.index}") is None:
             self.create(f"/members/{self.index}", ephemeral=True)
             self.zk.get_children_async("/members", watch=id).get(timeout=PATIENCE)
@@ -171,6 +294,8 @@ class Puppet:
             raise error
 
     def end(self) -> None:
+        if self.silent_since and not self.running() and self.heard - self.silent_since > 3 and time.monotonic() - self.heard < 5:
+            report("done-" + self.silence)
         if self.undone_since is not None and not self.running() and time.monotonic() - self.undone_since > 30:
             report("done-condition")
         with suppress(*TROUBLE):
@@ -178,7 +303,7 @@ class Puppet:
         if SCRIPT["Ending"] == "lingers":
             time.sleep(2)
         self.reach("end", True)
-        if SCRIPT["Ending"] != "leaves-open":
+        if SCRIPT["Ending"] != "leaves-open" or SCRIPT["Work"] == "lock":  # or its node would keep the others waiting
             self.close()
         if SCRIPT["Ending"] == "exit-code" and not self.running():
             sys.exit(3)
@@ -190,7 +315,7 @@ class Puppet:
         mark = f"{moment}.{self.index}.{int((time.monotonic() - self.born) * 4 + 0.5) % STAMPS}"
         report(mark)
         for misdeed in SCRIPT["Misdeeds"] or []:
-            if misdeed["Mark"] == mark:
+            if misdeed["Mark"] in (mark, f"{moment}.{self.index}"):
                 report("began-" + misdeed["Kind"])
                 self.commit(misdeed["Kind"])
 
@@ -208,6 +333,12 @@ class Puppet:
         elif kind == "condition":
             self.undone_since = time.monotonic()
             zoobreak.eventually("done", False)
+        elif kind in SILENCES:
+            self.silence = kind
+            if kind in ("never-returns", "falls-silent"):
+                self.silent_since = time.monotonic()
+            if kind == "never-returns":
+                threading.Thread(target=hang_in_attempt, daemon=True).start()
         else:
             report("done-" + kind)
             INSTANT_MISDEEDS[kind]()

@@ -10,7 +10,7 @@ OPTIONS = {
     "clients": SCRIPT["Clients"],
     "faults": ",".join(SCRIPT["With"] or []),
     "longest_outage": SCRIPT["LongestOutage"] and f"{SCRIPT['LongestOutage']}s",
-    "accept": SCRIPT["AcceptsInvariant"] and "allowed",
+    "accept": ["allowed"] * SCRIPT["AcceptsInvariant"] + ["ME-belief [limitation]"] * (SCRIPT["Work"] == "lock"),
 }
 pytestmark = pytest.mark.zoobreak(shrink=0, env={"PUPPET": None, "PUPPET_TRUTH": None}, **{k: v for k, v in OPTIONS.items() if v})
 

@@ -47,7 +47,7 @@ func (c *puppet) reach(moment string, now bool) {
 	mark := verdicts.Mark(moment, c.p.Index(), int((c.p.Seed().Uint64()+uint64(c.p.Elapsed()))%verdicts.Stamps))
 	c.report(mark)
 	for _, m := range c.Misdeeds {
-		if m.Mark == mark {
+		if m.Mark == mark || m.Mark == verdicts.InEveryRun(moment, c.p.Index()) {
 			c.report(m.Kind.Began())
 			c.commit(m.Kind)
 		}
@@ -84,6 +84,15 @@ func (c *puppet) commit(k verdicts.Kind) {
 		c.p.Eventually("done", false)
 	case verdicts.TwoHolders:
 		zootest.Shared[fallback](c.p).decided.Store(true)
+	case verdicts.NeverReturns:
+		c.silence = k
+		c.fallSilent()
+		go c.p.Attempt("chore", func() error { return <-make(chan error) })
+	case verdicts.FallsSilent:
+		c.silence = k
+		c.fallSilent()
+	default: // its work goes wrong at the next chance
+		c.silence = k
 	}
 }
 

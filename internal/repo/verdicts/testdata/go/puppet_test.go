@@ -58,6 +58,7 @@ type puppet struct {
 	verdicts.Script
 	conduct
 	progress
+	routine
 	t *testing.T
 	p *zootest.Process
 
@@ -72,11 +73,21 @@ type puppet struct {
 func (c *puppet) act() {
 	c.declare()
 	for c.p.Running() && !(c.Ending == verdicts.Early && c.isDone()) {
-		if err := c.turn(); err == nil {
+		err := c.turn()
+		if err == nil {
 			c.succeeded()
-		} else if c.failed(err); c.gaveUp && c.GivesUp == verdicts.Returns {
+		} else {
+			c.failed(err)
+		}
+		if c.gaveUp && c.GivesUp == verdicts.Returns {
 			break
 		}
+		if c.silence == verdicts.Quits && c.p.Running() {
+			c.report(c.silence.Done())
+			c.close()
+			return
+		}
+		c.refuse(err)
 		c.persist()
 		c.rest()
 	}
@@ -143,6 +154,7 @@ func (c *puppet) failed(err error) {
 
 func (c *puppet) end() {
 	c.desist()
+	c.reportSilence()
 	if c.conn != nil && c.conn.State() == zk.StateHasSession {
 		timer := time.AfterFunc(2*time.Second, c.conn.Close)
 		c.create("/goodbye", nil, 0)

@@ -36,10 +36,22 @@ func (c *puppet) declare() {
 		c.p.Registered(c.member())
 	case verdicts.Cache:
 		c.p.ViewMissing("/config")
+	case verdicts.Roster:
+		c.p.ViewChildren("/seats", nil)
+	case verdicts.Admitted:
+		if c.p.Index() > 1 {
+			c.p.Registered(c.member())
+		}
 	}
 }
 
 func (c *puppet) work() (err error) {
+	if err = c.doChore(); err != nil {
+		return err
+	}
+	if err = c.serve(); err != nil {
+		return err
+	}
 	if c.peerLeft, _, err = c.conn.Exists("/goodbye"); err != nil {
 		return err
 	}
@@ -50,6 +62,10 @@ func (c *puppet) work() (err error) {
 		err = c.refresh()
 	case verdicts.Lock:
 		err = c.contend()
+	case verdicts.Roster:
+		err = c.list()
+	case verdicts.Admitted:
+		err = c.join()
 	}
 	if err != nil {
 		return err
@@ -130,6 +146,9 @@ const line = "/line"
 
 // contend takes one step towards the lock.
 func (c *puppet) contend() error {
+	if c.kept != "" {
+		return c.keep()
+	}
 	if !c.waiting {
 		c.waiting = true
 		c.p.Acquiring(line)
@@ -157,6 +176,11 @@ func (c *puppet) hold(node string) error {
 	}
 	if stat.EphemeralOwner == c.conn.SessionID() && !slices.Contains(c.spent, node) {
 		c.p.AcquiredAs(line, stat.Czxid, stat.EphemeralOwner)
+		if c.silence == verdicts.Starves {
+			c.kept = node
+			c.fallSilent()
+			return nil
+		}
 		time.Sleep(100 * time.Millisecond)
 		c.p.ReleasedAs(line)
 		c.waiting = false

@@ -1,0 +1,87 @@
+//go:build linux && amd64
+
+package verdicts
+
+import (
+	"flag"
+	"slices"
+	"strings"
+
+	"pgregory.net/rapid"
+)
+
+var allAtLevel2 = flag.Bool("level2", false, "hunt all programs at level 2 of strict, and not only those with even numbers")
+
+const (
+	// silentSeeds is how many seeds a puppet that declares nothing is hunted with. Only some of them look at habits.
+	silentSeeds = 20
+	// silentRuns is how many of their runs must have had the silence for a pass to be wrong.
+	silentRuns = 10
+)
+
+// raiseToLevel2 gives a program the work that silences need, and the correct behavior that looks like them.
+func (f *frontEnd) raiseToLevel2(t *rapid.T, p *program) {
+	p.strict = 2
+	p.Work = pick(t, "work at level 2", p.Work, p.Work, Lock, Roster, Admitted)
+	p.Chore = pick(t, "chore", NoChore, Attempted, Attempted, Undeclared)
+	p.BacksOff, p.Refuses = pick(t, "backs off", false, true), pick(t, "refuses", false, false, true)
+	if p.Work == Lock || p.Work == Roster || p.Work == Admitted {
+		p.Clients = max(p.Clients, 2)
+	}
+	if p.Work == Admitted { // any property would keep the coordinator running
+		p.Condition, p.Invariant, p.AcceptsInvariant, p.Chore = false, false, false, NoChore
+	}
+	if p.Stays = pick(t, "stays", true, true, true, false) || p.Work == Admitted; !p.Stays {
+		return
+	}
+	p.GivesUp = Never
+	if p.Ending == Early || p.Ending == Killed {
+		p.Ending = Closes
+	}
+}
+
+func canFallSilent(s Script, k Kind) bool {
+	switch k {
+	case LoopEnds, NeverReturns:
+		return s.Chore == Attempted
+	case FallsSilent:
+		return s.Chore == Undeclared
+	case Starves:
+		return s.Work == Lock
+	case Ghost:
+		return s.Work == Roster
+	}
+	return s.Work == Cache || s.Work == Roster || s.Work == Register // Quits needs a declaration that is left unchecked
+}
+
+// drawSilence returns nil if the program can have none. Its moment is early, because a run cannot judge what follows its last look.
+func drawSilence(t *rapid.T, s Script, marks []string) []Misdeed {
+	kinds := slices.DeleteFunc(slices.Clone(Silences), func(k Kind) bool { return !s.Stays || !canFallSilent(s, k) })
+	if len(kinds) == 0 {
+		return nil
+	}
+	kind, moments := pick(t, "silence", kinds...), []string{"start", "error"}
+	switch kind {
+	case FallsSilent:
+		return []Misdeed{{kind, InEveryRun("error", 1)}}
+	case LoopEnds, NeverReturns:
+		moments = []string{"start.1", "error.1"}
+	case Quits:
+		moments = []string{"error"}
+	}
+	marks = slices.DeleteFunc(slices.Clone(marks), func(mark string) bool {
+		return !slices.ContainsFunc(moments, func(moment string) bool { return strings.HasPrefix(mark, moment+".") })
+	})
+	if len(marks) == 0 {
+		return nil
+	}
+	return []Misdeed{{kind, pick(t, "mark", marks...)}}
+}
+
+// isCertain reports whether a misdeed has happened where a check must have seen it.
+func (tr truth) isCertain(k Kind) bool {
+	if k == FallsSilent {
+		return len(slices.DeleteFunc(slices.Clone(tr), func(event string) bool { return event != k.Began() })) >= silentRuns && tr.has(k.Done())
+	}
+	return tr.has(k.Done())
+}
