@@ -65,3 +65,19 @@ func TestADeclarationThatTurnsOffACheckSaysSo(t *testing.T) {
 		assert.Equal(t, c.subject, subject, name)
 	}
 }
+
+func TestATokenMustFenceOffTheDeposedLeader(t *testing.T) {
+	warned := func(first, second int64) bool {
+		log := &history.Log{}
+		for i, token := range []int64{first, second} {
+			client, session, zxid := i+1, wire.SessionID(i+1), wire.Zxid(2*i+1)
+			log.Return(log.Call(0, history.Op{Client: client, Kind: history.Wire, Name: history.Handshake, Session: session}), 0, history.OK, nil)
+			log.Fact(history.Fact{Kind: history.NodeCreated, Server: 1, Path: "/l/leader", Session: session, Zxid: zxid})
+			log.Fact(history.Fact{Kind: history.DeclaredLeader, Client: client, Path: "/l", Guest: &history.Guest{Token: token}})
+			log.Fact(history.Fact{Kind: history.NodeDeleted, Server: 1, Path: "/l/leader", Session: session, Zxid: zxid + 1})
+		}
+		return len(BrokenAssumptions(log)) > 0
+	}
+	assert.True(t, warned(7, 3))
+	assert.False(t, warned(3, 7))
+}
