@@ -40,7 +40,7 @@ func (j *judge) mayLackStopped(e *entry) bool {
 
 // mayNeed is false for a peer of those that ran on. A program must cope when one of those leaves.
 func (j *judge) mayNeed(e *entry, stop recorded.EarlyStop) bool {
-	own, requests := j.requestsOnlyOf(stop)
+	own, lacking := j.compareRequests(stop)
 	writes := slices.DeleteFunc(slices.Clone(own), held.IsRead)
 	switch {
 	case e.Rule == programs.ViewConverges && j.writesViewed(e, stop.Client): // its next write would repair a view that has missed one
@@ -50,27 +50,32 @@ func (j *judge) mayNeed(e *entry, stop recorded.EarlyStop) bool {
 	case e.kind == recorded.OwnCheck:
 		return len(writes) > 0 || len(j.Process(stop.Client).Dials) == 0 // the second can only be serving the others
 	}
-	return len(own) > 0 || requests == 0 // faults may have kept it from showing its role
+	return len(own) > 0 || lacking > 0 || len(j.Requests(stop.Client, 0, held.Endless)) == 0 // faults may have kept it from its own work
 }
 
-// requestsOnlyOf returns the requests of a client before its stop whose like no client has sent that ran on. It counts all too.
-func (j *judge) requestsOnlyOf(stop recorded.EarlyStop) (own []*history.Op, all int) {
+// compareRequests returns the requests of a client before its stop whose like no client has sent that ran on. It also counts
+// the classes of their requests that it has not sent.
+func (j *judge) compareRequests(stop recorded.EarlyStop) (own []*history.Op, lacking int) {
 	classOf := func(op *history.Op) string { return op.Name + " " + declared.WithoutNumbers(string(op.Path)) }
-	ofOthers := map[string]bool{}
+	isWork := func(op *history.Op) bool {
+		return op.Kind == history.Wire && !held.IsHandshake(op) && !held.IsClose(op) && !held.IsAuth(op)
+	}
+	ofOthers, shared := map[string]bool{}, map[string]bool{}
 	for i := range j.Ops {
-		if op := &j.Ops[i]; op.Kind == history.Wire && op.Client != 0 && j.toldToStopAt(op.Client) > stop.At {
+		if op := &j.Ops[i]; isWork(op) && op.Client != 0 && j.toldToStopAt(op.Client) > stop.At {
 			ofOthers[classOf(op)] = true
 		}
 	}
 	for _, op := range j.Requests(stop.Client, 0, held.Endless) {
-		if op.CallAt > stop.At || held.IsHandshake(op) || held.IsClose(op) || held.IsAuth(op) {
-			continue
-		}
-		if all++; !ofOthers[classOf(op)] {
+		switch {
+		case op.CallAt > stop.At || !isWork(op):
+		case ofOthers[classOf(op)]:
+			shared[classOf(op)] = true
+		default:
 			own = append(own, op)
 		}
 	}
-	return own, all
+	return own, len(ofOthers) - len(shared)
 }
 
 func (j *judge) writesViewed(e *entry, client int) bool {

@@ -29,6 +29,7 @@ func TestOnlyWhatMayLackAStoppedClientGetsAControlRun(t *testing.T) {
 	coordinator := func() *story { return stopsSecond("setData", "/plan") }
 	crash := history.ProcessFailure{Exit: "exit code 1", Message: "RuntimeError: no plan has come"}
 	crashes := func(s *story) *outcome.Outcome { return s.decide(Run{}, s.fails(1, crash)) }
+	peer := stopsSecond("create", "/members/2").at(9).sends(2, "getData", "/plan", history.OK)
 	stopsAll := coordinator()
 	stopsAll.fact(history.Fact{Kind: history.Census, Guest: &history.Guest{Since: stopsAll.now}})
 	for name, c := range map[string]struct {
@@ -45,7 +46,8 @@ func TestOnlyWhatMayLackAStoppedClientGetsAControlRun(t *testing.T) {
 		"a crash before the stop": {crashes(coordinator().at(9)), false},
 		"a crash after a reader":  {crashes(stopsSecond("getChildren", "/")), false},
 		"a final check":           {crashes(stopsAll), false},
-		"a peer":                  {stopsSecond("create", "/members/2").breaks(programs.LeaderElected, 1, "/a"), false},
+		"a peer":                  {peer.at(20).breaks(programs.LeaderElected, 1, "/a"), false},
+		"one that has only begun": {stopsSecond("create", "/members/2").breaks(programs.LeaderElected, 1, "/a"), true},
 	} {
 		assert.Equal(t, c.want, FollowsEarlyStop(c.out), name)
 	}
