@@ -4,8 +4,8 @@
 // shows the moments that it reaches. Further hunts put one or two misdeeds at moments of a single run, so that no other run
 // can make up for a wrong verdict. A puppet reports what it has really done by opening files, which the real kernel tells the test.
 //
-// Programs with even numbers run at level 2 of strict, where their work can also fall silent. One that has declared nothing does
-// that in every run, because only some runs look at habits.
+// Half of the new programs run at level 2 of strict, where their work can also fall silent. A silence that only some runs can
+// show happens in every run of a longer hunt.
 //
 // Owns: the puppets for Go, the command, pytest and JUnit, their scripts, and the laws that their verdicts must keep.
 //

@@ -38,7 +38,8 @@ func (f *frontEnd) drawProgram(number int) program {
 		block := 32 * rapid.IntRange(1, 1000).Draw(t, "block")
 		seed := pick(t, "seed", 1+number%20, block+1, block+2+number%31)
 		p := program{Script: f.drawScript(t), number: number, seed: seed, strict: pick(t, "strict", 0, 1)}
-		if !f.lacksModes && (*allAtLevel2 || number%2 == 0) {
+		isOfLevel2 := *allAtLevel2 || f.onlyLevel2 || number >= 100 && number%2 == 0
+		if isOfLevel2 && !f.lacksModes {
 			f.raiseToLevel2(t, &p)
 		}
 		return p

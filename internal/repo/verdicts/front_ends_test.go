@@ -29,6 +29,7 @@ type frontEnd struct {
 	kinds            []Kind
 	faults           []string
 	clients, servers []int
+	onlyLevel2       bool
 	lacksModes       bool // which fails any test at level 2
 	// prepare puts the puppet into a project, and returns the command that hunts each of the programs.
 	prepare func(t *testing.T, project string, programs []program) func(program) []string
@@ -68,7 +69,7 @@ func withProcesses(prepare func(*testing.T, string, []program) func(program) []s
 }
 
 func (p program) seeds() string {
-	if len(p.Misdeeds) > 0 && p.Misdeeds[0].Kind == FallsSilent {
+	if len(p.Misdeeds) > 0 && needsManyRuns(p.Misdeeds[0].Kind) {
 		return fmt.Sprintf("%d..%d", p.seed, p.seed+silentSeeds-1)
 	}
 	return fmt.Sprintf("%d..%d", p.seed, p.seed+p.moreSeeds)

@@ -153,7 +153,7 @@ func TestEachLawTellsWrongVerdictsFromRightOnes(t *testing.T) {
 		"a strict doubt":       {done: Assertion, passed: true, strict: 1, output: "warning: the total is wrong", broken: strictNeedsProof},
 		"a proof that is none": {done: Assertion, passed: true, strict: 1, output: "Excused: test-failed", broken: strictNeedsProof},
 		"a silence":            {done: LoopEnds, passed: true, strict: 2, output: "Excused: 3 failed calls", broken: noSilence},
-		"an excused stall":     {done: Starves, passed: true, strict: 2, output: "Excused: 1 violation of lock-granted"},
+		"an excused stall":     {done: Ghost, passed: true, strict: 2, output: "Excused: 1 violation of view-converges"},
 		"one silent run":       {done: FallsSilent, passed: true, strict: 2},
 	} {
 		h := hunt{program: program{strict: c.strict}, passed: c.passed, output: c.output}

@@ -6,18 +6,32 @@ import (
 	"flag"
 	"slices"
 	"strings"
+	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
-var allAtLevel2 = flag.Bool("level2", false, "hunt all programs at level 2 of strict, and not only those with even numbers")
+var allAtLevel2 = flag.Bool("level2", false, "hunt all programs at level 2 of strict, and not only those with even numbers from 100")
 
 const (
-	// silentSeeds is how many seeds a puppet that declares nothing is hunted with. Only some of them look at habits.
+	// silentSeeds is how many seeds a misdeed of every run is hunted with.
 	silentSeeds = 20
 	// silentRuns is how many of their runs must have had the silence for a pass to be wrong.
 	silentRuns = 10
 )
+
+// needsManyRuns is true of the silences that only some runs can show, and a puppet cannot tell which: those that look at
+// habits, and those in which a lock has had turns without any fault. Without those it may elect a leader.
+func needsManyRuns(k Kind) bool { return k == FallsSilent || k == Starves }
+
+func TestSilencesInGo(t *testing.T) {
+	slowtest.Rebuilds(t)
+	f := inGo("B", allFaults)
+	f.onlyLevel2 = true
+	f.checkVariants(t, []int{102, 103, 117, 121, 125}, 1)
+}
 
 // raiseToLevel2 gives a program the work that silences need, and the correct behavior that looks like them.
 func (f *frontEnd) raiseToLevel2(t *rapid.T, p *program) {
@@ -64,6 +78,8 @@ func drawSilence(t *rapid.T, s Script, marks []string) []Misdeed {
 	switch kind {
 	case FallsSilent:
 		return []Misdeed{{kind, InEveryRun("error", 1)}}
+	case Starves:
+		return []Misdeed{{kind, InEveryRun("start", 1)}}
 	case LoopEnds, NeverReturns:
 		moments = []string{"start.1", "error.1"}
 	case Quits:
@@ -80,7 +96,7 @@ func drawSilence(t *rapid.T, s Script, marks []string) []Misdeed {
 
 // isCertain reports whether a misdeed has happened where a check must have seen it.
 func (tr truth) isCertain(k Kind) bool {
-	if k == FallsSilent {
+	if needsManyRuns(k) {
 		return len(slices.DeleteFunc(slices.Clone(tr), func(event string) bool { return event != k.Began() })) >= silentRuns && tr.has(k.Done())
 	}
 	return tr.has(k.Done())

@@ -106,7 +106,9 @@ func (f *frontEnd) newProject(t *testing.T, programs []program) *project {
 	return &project{dir: dir, command: f.prepare(t, dir, programs), witness: newWitness(t), certain: map[Kind]int{}}
 }
 
-func (f *frontEnd) check(t *testing.T, numbers []int) {
+func (f *frontEnd) check(t *testing.T, numbers []int) { f.checkVariants(t, numbers, *variants) }
+
+func (f *frontEnd) checkVariants(t *testing.T, numbers []int, variants int) {
 	var programs []program
 	for _, number := range numbers {
 		programs = append(programs, f.drawProgram(number))
@@ -118,7 +120,7 @@ func (f *frontEnd) check(t *testing.T, numbers []int) {
 			continue
 		}
 		require.NotEmpty(t, correct.truth.marks(), "program %d has reported nothing:\n%s", p.number, correct.output)
-		for variant := range *variants {
+		for variant := range variants {
 			p.Misdeeds = f.drawMisdeeds(p, variant, correct.truth.marks())
 			site.check(t, p)
 		}

@@ -61,6 +61,8 @@ final class Puppet {
     private double choreDue;
     private double moveDue;
     private double backoff;
+    private int chores;
+    private int turns;
     private boolean served;
     private boolean refused;
     private boolean waiting;
@@ -180,8 +182,9 @@ final class Puppet {
                 read("/chore");
             }
             backoff = 0;
+            chores++;
         } catch (KeeperException e) {
-            if (silence.equals("loop-ends")) {
+            if (silence.equals("loop-ends") && chores >= 2) {
                 silentSince = seconds();
             } else if (backsOff) {
                 backoff = Math.min(2 * backoff + 2, 20);
@@ -276,7 +279,8 @@ final class Puppet {
         Stat stat = zk.exists("/line/" + name, false);
         if (stat != null && spent.add(name)) {
             Zoobreak.acquired("/line", stat.getCzxid(), stat.getEphemeralOwner());
-            if (silence.equals("starves")) {
+            turns++;
+            if (silence.equals("starves") && turns > 2) {
                 kept = name;
                 silentSince = seconds();
                 return;

@@ -79,7 +79,7 @@ class Puppet:
     def __init__(self, running: Callable[[], bool]) -> None:
         self.running, self.index = running, int(os.environ["ZOOBREAK_INSTANCE"])
         self.born = self.heard = time.monotonic()
-        self.round = self.turns_since_outage = 0
+        self.round = self.turns_since_outage = self.chores = self.turns = 0
         self.peer_left = self.gave_up = False
         self.undone_since: float | None = None
         self.reached: set[str] = set()
@@ -169,9 +169,9 @@ class Puppet:
             with zoobreak.attempt("chore") if SCRIPT["Chore"] == "attempted" else nullcontext():
                 self.require_connection()
                 self.read("/chore")
-            self.backoff = 0
+            self.backoff, self.chores = 0, self.chores + 1
         except TROUBLE:
-            if self.silence == "loop-ends":
+            if self.silence == "loop-ends" and self.chores >= 2:
                 self.silent_since = time.monotonic()
             elif SCRIPT["BacksOff"]:
                 self.backoff = min(2 * self.backoff + 2, 20)
@@ -239,7 +239,8 @@ class Puppet:
         stat = self.zk.exists_async("/line/" + name).get(timeout=PATIENCE)
         if stat and stat.ephemeralOwner == session and name not in self.spent:
             zoobreak.acquired("/line", token=stat.czxid, session=session)
-            if self.silence == "starves":
+            self.turns += 1
+            if self.silence == "starves" and self.turns > 2:
                 self.kept, self.silent_since = name, time.monotonic()
                 return
             zoobreak.released("/line")

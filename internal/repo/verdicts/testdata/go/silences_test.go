@@ -17,6 +17,7 @@ type routine struct {
 	kept        string        // the node of the lock that it never releases
 
 	choreDue, moveDue, backoff time.Duration
+	chores, turns              int // that have succeeded; only what it has repeated can stop
 	served, refused            bool
 	pulse                      string // that of the coordinator, when its node was found missing
 }
@@ -49,8 +50,8 @@ func (c *puppet) doChore() error {
 	}
 	switch {
 	case err == nil:
-		c.backoff = 0
-	case c.silence == verdicts.LoopEnds:
+		c.backoff, c.chores = 0, c.chores+1
+	case c.silence == verdicts.LoopEnds && c.chores >= 2:
 		c.fallSilent()
 	case c.BacksOff:
 		c.backoff = min(2*c.backoff+2*time.Second, 20*time.Second)

@@ -176,7 +176,7 @@ func (c *puppet) hold(node string) error {
 	}
 	if stat.EphemeralOwner == c.conn.SessionID() && !slices.Contains(c.spent, node) {
 		c.p.AcquiredAs(line, stat.Czxid, stat.EphemeralOwner)
-		if c.silence == verdicts.Starves {
+		if c.turns++; c.silence == verdicts.Starves && c.turns > 2 {
 			c.kept = node
 			c.fallSilent()
 			return nil
