@@ -23,8 +23,8 @@ const (
 )
 
 // needsManyRuns is true of the silences that only some runs can show, and a puppet cannot tell which: those that look at
-// habits, and those in which a lock has had turns without any fault. Without those it may elect a leader.
-func needsManyRuns(k Kind) bool { return k == FallsSilent || k == Starves }
+// habits, those in which a lock has had turns without any fault, and those in which a loop fails after it has worked.
+func needsManyRuns(k Kind) bool { return k == FallsSilent || k == Starves || k == LoopEnds }
 
 func TestSilencesInGo(t *testing.T) {
 	slowtest.Rebuilds(t)
@@ -78,9 +78,9 @@ func drawSilence(t *rapid.T, s Script, marks []string) []Misdeed {
 	switch kind {
 	case FallsSilent:
 		return []Misdeed{{kind, InEveryRun("error", 1)}}
-	case Starves:
+	case Starves, LoopEnds:
 		return []Misdeed{{kind, InEveryRun("start", 1)}}
-	case LoopEnds, NeverReturns:
+	case NeverReturns:
 		moments = []string{"start.1", "error.1"}
 	case Quits:
 		moments = []string{"error"}
