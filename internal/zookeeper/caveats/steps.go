@@ -140,7 +140,8 @@ func (c *connection) moved(at clock.Instant, r request, sent *wire.Request) *mov
 	return m
 }
 
-// findLead takes, of several replies at one instant, the one that has most often led to this class.
+// findLead takes, of several replies at one instant, the one that has most often led to this class. In doubt a write follows the
+// last reply, because programs wait for all their reads, and seldom write on a notification alone.
 func (s *steps) findLead(m *move) {
 	t := s.trailOf(m.client)
 	if m.at.Sub(t.freshAt) > thinkingTime {
@@ -154,6 +155,8 @@ func (s *steps) findLead(m *move) {
 		s.follows[[2]*Class{m.lead.class, m.class}]++
 	case slices.ContainsFunc(t.fresh, func(lead *move) bool { return follows(lead) > 0 }):
 		m.lead = slices.MaxFunc(t.fresh, func(a, b *move) int { return follows(a) - follows(b) })
+	case m.class.writes && len(t.fresh) > 0:
+		m.lead = t.fresh[len(t.fresh)-1]
 	case isNotified:
 		m.cause = afterEvent
 	case len(t.fresh) == 0:

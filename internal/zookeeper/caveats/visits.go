@@ -16,7 +16,7 @@ type Step struct {
 
 	Writes   bool `json:"writes,omitempty"`   // or closes a session
 	Guarded  bool `json:"guarded,omitempty"`  // it names the version of a node that is never deleted
-	Futile   bool `json:"futile,omitempty"`   // it writes, and was always refused
+	Futile   bool `json:"futile,omitempty"`   // it was always refused, or only makes sure that a lasting node exists
 	Prepares bool `json:"prepares,omitempty"` // it reads, and a write has followed without a wait
 	// Repeats says that it reads, and begins a round as a timer or a notification does. The reply before it only ended the last round.
 	Repeats bool `json:"repeats,omitempty"`
@@ -129,10 +129,9 @@ func (c *census) describe(s stepSelector) Step {
 	bare := s
 	bare.recovery = ""
 	step := Step{Name: bare.String(), Recovery: s.recovery, Writes: moves[0].changes(), Guarded: true}
-	step.Futile, step.Repeats = step.Writes, !step.Writes && moves[0].lead != nil
+	step.Futile, step.Repeats = step.Writes && isFutile(moves), !step.Writes && moves[0].lead != nil
 	for _, m := range moves {
 		step.Guarded = step.Guarded && m.guarded
-		step.Futile = step.Futile && (m.result == resultRefused || m.result == resultMissing)
 		step.Repeats = step.Repeats && (m.next == nil && m.result == "" || c.openings[m.opening()])
 		step.Prepares = step.Prepares || !step.Writes && m.leadsToWrite()
 	}
@@ -141,6 +140,21 @@ func (c *census) describe(s stepSelector) Step {
 		step.Visits = append(step.Visits, c.visit(moves[i*(len(moves)-1)/max(1, n-1)]))
 	}
 	return step
+}
+
+func isFutile(moves []*move) bool {
+	refused := 0
+	for _, m := range moves {
+		if m.result == resultRefused || m.result == resultMissing {
+			refused++
+		}
+	}
+	ops := moves[0].class.example.ops
+	if len(ops) == 0 {
+		ops = []step{moves[0].class.example.step}
+	}
+	setsUp := !slices.ContainsFunc(ops, func(op step) bool { return !isCreate(op.code) || op.ephemeral })
+	return refused == len(moves) || setsUp && 2*refused >= len(moves)
 }
 
 func (m *move) changes() bool { return m.class.writes || m.code == wire.OpCloseSession }

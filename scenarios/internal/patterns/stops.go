@@ -102,6 +102,8 @@ func LatestStop(usual time.Duration) time.Duration { return usual * 5 / 4 }
 type stopper struct {
 	*Draft
 	usual []string
+	// The steps of the run that it aims by, according to isRevealed.
+	usualOnes, revealedOnes []caveats.Step
 	// Stops begin from the first time until the second, and are over by the third.
 	from, until, end clock.Span
 	busy             [][2]clock.Span // when those that were drawn are expected to be felt
@@ -125,6 +127,13 @@ func stopAtSteps(d *Draft) {
 func newStopper(d *Draft) *stopper {
 	usual := clock.Span(d.Usual)
 	s := &stopper{Draft: d, usual: d.Seen.usualSteps(), until: clock.Span(LatestStop(d.Usual)), end: usual * 3 / 2}
+	for _, step := range d.Seen.Steps {
+		if s.isRevealed(step) && !step.Repeats {
+			s.revealedOnes = append(s.revealedOnes, step)
+		} else {
+			s.usualOnes = append(s.usualOnes, step)
+		}
+	}
 	// A program that ends by itself may count on the faults being over by then.
 	if slices.ContainsFunc(d.Seen.Exits, func(at clock.Span) bool { return usual < at && at <= calmDuration(d.Usual) }) {
 		s.until, s.end = usual, usual
@@ -145,19 +154,19 @@ func (s *stopper) weight(step caveats.Step) uint64 {
 	case step.Repeats:
 		return 1
 	case step.Futile:
-		w = 12
+		w = 10
 	case step.Guarded:
 		w = 20
 	case step.Writes:
 		w = 40
-	case step.Prepares:
+	case step.Prepares && step.FollowsReply():
 		w = 12
 	default:
 		w = 4
 	}
 	switch {
 	case s.isRevealed(step):
-		return 4 * max(w, 12)
+		return max(w, 24)
 	case step.Recovery != "": // the same step is listed without that too
 		return w / 4
 	}
@@ -171,8 +180,13 @@ func (s *stopper) isRevealed(step caveats.Step) bool {
 	return !slices.Contains(s.usual, step.Name) && (step.FollowsReply() || !slices.ContainsFunc(s.usual, hasClass))
 }
 
-// choose returns a visit between from and until, or false if the step that it has drawn has none.
-func (s *stopper) choose(key rng.Key, steps []caveats.Step) (caveats.Step, caveats.Visit, bool) {
+// choose returns a visit between from and until, or false if the step that it has drawn has none. Revealed steps and usual ones
+// have fixed shares, because either sort can far outnumber the other.
+func (s *stopper) choose(key rng.Key, revealedOneIn uint64) (caveats.Step, caveats.Visit, bool) {
+	steps := s.usualOnes
+	if key.Of("revealed").Chance(1, revealedOneIn) {
+		steps = s.revealedOnes
+	}
 	step := pickWeighted(key.Of("step"), steps, s.weight)
 	visits := slices.DeleteFunc(slices.Clone(step.Visits), func(v caveats.Visit) bool { return v.At < s.from || v.At > s.until })
 	if len(visits) == 0 {
@@ -188,7 +202,7 @@ const draws = 24
 // afterwards must begin later, or the run would not get there.
 func (s *stopper) continueLastRun(key rng.Key) bool {
 	for i := range uint64(draws) {
-		step, visit, found := s.choose(key.Int(i), s.Seen.Steps)
+		step, visit, found := s.choose(key.Int(i), 2)
 		if !found {
 			continue
 		}
@@ -225,7 +239,7 @@ func (s *stopper) inRows(client fault.Who) fault.Who {
 // spread adds up to so many stops that are not expected to overlap, so that each has healthy rivals.
 func (s *stopper) spread(key rng.Key, count int) {
 	for i := uint64(0); i < draws && count > 0; i++ {
-		step, visit, found := s.choose(key.Int(i), s.Seen.Steps)
+		step, visit, found := s.choose(key.Int(i), 5)
 		if !found {
 			continue
 		}

@@ -20,8 +20,8 @@ type window struct {
 // A client stays away by a cut or by a pause. Its own timers run during a cut, so it may give up what it was doing.
 var windows = []window{
 	// It has checked, its session ends, and it acts in a new one.
-	{fault.OnReply, "reset+cut+expire", 12, 12},
-	{fault.OnReply, "pause+reset+expire", 16, 16},
+	{fault.OnReply, "reset+cut+expire", 18, 14},
+	{fault.OnReply, "pause+reset+expire", 20, 16},
 	{fault.OnRequest, "reset+cut+expire", 6, 4},
 	{fault.OnRequest, "pause+reset+expire", 4, 2},
 	// It has checked, and acts late in the same session.
