@@ -8,7 +8,9 @@
 // A plan is drawn before the program has run, so it selects a class by its number in the order of first appearance.
 // A run learns nothing from other runs, and so depends on its plan alone.
 //
-// Owns: classes of requests, places in a line, and the count of pairs.
+// On request it also follows steps, which tell the requests of a class apart by what led to them.
+//
+// Owns: classes of requests, steps, places in a line, and the count of pairs.
 //
 // Does not own: drawing the faults (scenarios/internal/patterns), or executing them (sim).
 //
