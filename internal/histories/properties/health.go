@@ -1,8 +1,6 @@
 package properties
 
 import (
-	"slices"
-
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
@@ -15,11 +13,11 @@ const Healthy = "no fault lasted, all processes were connected, and no abandoned
 // Each begins held.ReplyTime after the last trouble.
 type Health struct{ periods periods }
 
-// HealthOf needs the traffic of all services, so it finds no such time if a program uses another than ZooKeeper.
+// HealthOf finds no such time in a test with other servers than ZooKeeper's, whose recovery the history does not show.
 // Nor does it if the test has asked for a longer recovery than the usual one.
 func HealthOf(x *held.Index) Health {
 	end := endOfWait(x.Log)
-	if end == nil || !usesOnlyZooKeeper(x) || end.Guest.Wait.Recovery > end.Guest.Wait.Stay {
+	if end == nil || !x.ZooKeeper || x.GuestServers || end.Guest.Wait.Recovery > end.Guest.Wait.Stay {
 		return Health{}
 	}
 	trouble := disturbances(x.Log, end)
@@ -50,11 +48,6 @@ func (h Health) Around(from, to clock.Instant) (since clock.Instant, found bool)
 		}
 	}
 	return 0, false
-}
-
-func usesOnlyZooKeeper(x *held.Index) bool {
-	dialsAnother := func(f history.Fact) bool { return f.Kind == history.Dialed && f.Guest != nil && !f.Guest.ZooKeeper }
-	return x.ZooKeeper && !x.GuestServers && !slices.ContainsFunc(x.Facts, dialsAnother)
 }
 
 // disconnections returns the times in which a process had no connection, or had a session without one.
