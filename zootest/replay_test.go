@@ -89,7 +89,7 @@ func TestAFailureThatNoNewProcessShowsIsNotSaved(t *testing.T) {
 	require.Contains(t, output, "The plan was not saved")
 	require.Empty(t, files(t, filepath.Join(dir, kept, "*")))
 
-	_, output = victim(t, t.TempDir(), "^Unrepeatable$", "-zoobreak.seeds=1..1")
+	_, output = victim(t, t.TempDir(), "^Unrepeatable$", "-zoobreak.seeds=6..6") // it has no simple run
 	require.Contains(t, output, "a run that only observed the programs broke test-failed")
 }
 

@@ -1,248 +1,182 @@
 package zootest
 
 import (
-	"errors"
-	"fmt"
+	"flag"
+	"math/rand/v2"
+	"path/filepath"
+	"runtime"
+	"strconv"
+	"strings"
+	"sync"
 	"testing"
 	"time"
 
-	"github.com/go-zookeeper/zk"
+	"github.com/anishathalye/porcupine"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/workloads"
 )
 
-const (
-	briefCut  = "at 4s for 3s cut client 1"
-	expiryCut = "at 3s for 6s cut client 1"
-)
-
-// doubtsOf runs two clients, and returns the subjects of the doubts. It requires that the run passes at level 1.
-func doubtsOf(t *testing.T, program func(*Process, *zk.Conn), faults ...string) (subjects []string) {
-	t.Helper()
-	out := underIn(t, World{Clients: 2}, func(p *Process) { withSession(p, func(conn *zk.Conn) { program(p, conn) }) }, faults...)
-	require.Empty(t, out.Findings())
-	for _, w := range out.Warnings {
-		require.False(t, warnings.Fails(w, warnings.Level1), w.Message)
-		if warnings.IsDoubt(w) {
-			subjects = append(subjects, w.Subject)
-		}
+func init() {
+	add := func(name string, program func(*testing.T, *Process), options ...Option) {
+		victims = append(victims, testing.InternalTest{Name: name, F: func(t *testing.T) {
+			Hunt(t, small, func(p *Process) { program(t, p); alone(p) }, options...)
+		}})
 	}
-	return subjects
-}
-
-func attemptRead(p *Process, conn *zk.Conn) error {
-	return p.Attempt("read", func() error { _, _, err := conn.Exists("/a"); return err })
-}
-
-// inBackground runs the work of a service beside its main goroutine.
-func inBackground(work func(*Process, *zk.Conn)) func(*Process, *zk.Conn) {
-	return func(p *Process, conn *zk.Conn) {
-		go work(p, conn)
-		<-p.Context().Done()
-	}
-}
-
-func TestCallsThatCeaseAfterAFailureAreADoubt(t *testing.T) {
-	untilError := func(p *Process, conn *zk.Conn) {
-		for p.Running() && attemptRead(p, conn) == nil {
-			time.Sleep(time.Second)
-		}
-	}
-	require.Equal(t, []string{"attempt: read; no call follows a failure"}, doubtsOf(t, inBackground(untilError), briefCut))
-	require.Equal(t, []string{"attempt: read; the program returns after an error"}, doubtsOf(t, untilError, briefCut))
-
-	require.Empty(t, doubtsOf(t, inBackground(func(p *Process, conn *zk.Conn) {
-		for ; p.Running(); time.Sleep(time.Second) {
-			if attemptRead(p, conn) != nil {
-				time.Sleep(time.Minute)
+	add("CleanupFails", func(t *testing.T, _ *Process) {
+		t.Cleanup(func() { t.Error("runs second") })
+		t.Cleanup(func() { t.Fatal("runs first") })
+	})
+	add("CleanupHangs", func(t *testing.T, _ *Process) { t.Cleanup(func() { <-make(chan bool) }) })
+	add("CleanupWaits", func(t *testing.T, p *Process) {
+		require.NoError(t, t.Context().Err())
+		var wg sync.WaitGroup
+		wg.Go(func() { <-t.Context().Done() })
+		t.Cleanup(wg.Wait)
+		t.Cleanup(func() { p.Counter("db").Read() })
+	})
+	runs := 0
+	add("Captured", func(t *testing.T, _ *Process) { runs++; assert.Equal(t, 1, runs) })
+	add("Accumulated", func(t *testing.T, _ *Process) { runs++; assert.Less(t, runs, 3) })
+	add("Diffed", func(t *testing.T, _ *Process) { assert.Equal(t, []string{"a", "b"}, []string{"a", "c"}, "members") })
+	add("DataRace", func(*testing.T, *Process) {
+		var n int
+		var wg sync.WaitGroup
+		wg.Go(func() { n++ })
+		wg.Go(func() { n++ })
+		wg.Wait()
+	})
+	add("Operated", func(t *testing.T, p *Process) {
+		for op := range Planned(p) {
+			if op.Do == "drop" && p.Elapsed() >= time.Duration(op.At) {
+				t.Error("dropped", op.Args)
 			}
 		}
-	}), briefCut), "a backoff")
-	require.Empty(t, doubtsOf(t, inBackground(func(p *Process, conn *zk.Conn) {
-		for range 5 {
-			attemptRead(p, conn)
-			time.Sleep(time.Second)
+	}, Operations(func(*rand.Rand, int) []workloads.Op {
+		return []workloads.Op{{Do: "put"}, {Do: "drop", Args: "17"}, {Do: "get"}}
+	}))
+	echo := porcupine.Model{Init: func() any { return 0 }, Step: func(state, in, out any) (bool, any) { return in == out, state }}
+	overlapping := func(_ *testing.T, p *Process) {
+		for i := range 3 {
+			go Record(p, i, func() (int, error) { time.Sleep(time.Second); return i, nil })
 		}
-	}), briefCut), "finite work")
-}
-
-func TestADeposedLeaderMayCeaseItsCalls(t *testing.T) {
-	require.Empty(t, doubtsOf(t, func(p *Process, conn *zk.Conn) {
-		time.Sleep(time.Duration(p.Index()) * 100 * time.Millisecond)
-		for ; p.Running(); time.Sleep(500 * time.Millisecond) {
-			for isOwner(conn) && p.Running() && p.Attempt("lead", func() error { return slowRead(conn) }) == nil {
-				time.Sleep(100 * time.Millisecond)
-			}
-		}
-	}, expiryCut))
-}
-
-// slowRead takes long enough for a fault to meet it.
-func slowRead(conn *zk.Conn) error {
-	time.Sleep(time.Second)
-	_, _, err := conn.Exists("/a")
-	return err
-}
-
-// isOwner tries once to get a lock that is one ephemeral node.
-func isOwner(conn *zk.Conn) bool {
-	conn.Create("/owner", nil, zk.FlagEphemeral, zk.WorldACL(zk.PermAll))
-	_, node, err := conn.Get("/owner")
-	return err == nil && node.EphemeralOwner == conn.SessionID()
-}
-
-func awaitOwnership(p *Process, conn *zk.Conn) bool {
-	for p.Running() && !isOwner(conn) {
-		time.Sleep(200 * time.Millisecond)
 	}
-	return p.Running()
+	add("Modeled", overlapping, Linearizable[int, int](echo))
+	add("Mistyped", overlapping, Linearizable[string, int](echo))
+	add("MistypedOutput", overlapping, Linearizable[int, int64](echo))
+	add("Unmodeled", overlapping)
+	add("Misanswered", func(_ *testing.T, p *Process) { Record(p, 4, func() (int, error) { return 5, nil }) }, Linearizable[int, int](echo))
+	victims = append(victims, []testing.InternalTest{
+		{Name: "Fuzzed", F: func(t *testing.T) {
+			require.NoError(t, flag.Set("test.fuzzworker", "true")) // as in the processes that go test -fuzz starts
+			defer flag.Set("test.fuzzworker", "false")
+			Hunt(t, small, alone)
+		}},
+		{Name: "InRapid", F: func(t *testing.T) {
+			rapid.Check(t, func(*rapid.T) { t.Run("input", func(t *testing.T) { Hunt(t, small, alone) }) })
+		}},
+		{Name: "CleanupOfServer", F: func(t *testing.T) {
+			server := func(p *Process) {
+				t.Cleanup(func() { t.Error("the server runs:", p.Running()) })
+				<-p.Context().Done()
+			}
+			HuntCluster(t, Cluster{Servers: []Role{{Name: "s", Count: 1, Run: server}}, Clients: []Role{{Name: "c", Count: 1, Run: alone}}})
+		}},
+	}...)
 }
 
-func TestACallThatNeverReturnsIsADoubt(t *testing.T) {
-	afterError := func(then func(*Process)) func(*Process, *zk.Conn) {
-		return inBackground(func(p *Process, conn *zk.Conn) {
-			for ; p.Running(); time.Sleep(time.Second) {
-				if attemptRead(p, conn) != nil {
-					then(p)
-				}
+func TestNothingOfATestIsDropped(t *testing.T) {
+	for _, c := range []struct {
+		victim string
+		passes bool
+		says   string
+	}{
+		{"CleanupFails", false, `runs first; silence_test.go:\d+: runs second`},
+		{"CleanupHangs", false, `t.Cleanup has not returned after 1m0s`},
+		{"CleanupWaits", true, `PASS`},
+		{"CleanupOfServer", false, `the server runs: false`},
+		{"Diffed", false, `(?s)\[bug\]: silence_test.go:\d+: members: Not equal.*\n +- \(string\) \(len=1\) "b"\n +\+ `},
+		{"Modeled", true, `PASS`},
+		{"Mistyped", false, `Record\[int, int\], but the test has Linearizable\[string, int\]: give both the same input type`},
+		{"MistypedOutput", false, `^(=== .*\n)*.*zootest: .* has Linearizable\[int, int64\]: give both the same output type`},
+		{"Unmodeled", false, `zootest: the program calls Record\[int, int\], but nothing checks those calls`},
+		{"Misanswered", false, `(?s)4 -> 5 by client A at \S+ cannot be linearized.*gets 5 \(called at .*Porcupine: .*porcupine.html`},
+	} {
+		t.Run(c.victim, func(t *testing.T) {
+			t.Parallel()
+			if !c.passes { // each finding is replayed in 20 new processes
+				slowtest.EndToEnd(t)
 			}
+			passed, output := victim(t, t.TempDir(), "^"+c.victim+"$", "-zoobreak.shrink=0")
+			require.Equal(t, c.passes, passed, output)
+			require.Regexp(t, c.says, output)
+			require.NotRegexp(t, `data race|sim/guest|zootest\.go|asm_`, output)
 		})
 	}
-	hangs := func(p *Process) { p.Attempt("read", func() error { <-p.Context().Done(); return nil }) }
-	require.Equal(t, []string{"attempt: read; it never returns"}, doubtsOf(t, afterError(hangs), briefCut))
-
-	panics := func(p *Process) {
-		defer func() { _ = recover() }()
-		p.Attempt("read", func() error { panic("no result") })
-	}
-	require.Empty(t, doubtsOf(t, afterError(panics), briefCut))
-	require.Empty(t, doubtsOf(t, func(p *Process, conn *zk.Conn) {
-		p.Attempt("lock", func() error { awaitOwnership(p, conn); return nil })
-		<-p.Context().Done()
-	}, expiryCut), "a standby")
 }
 
-func TestAWatcherThatReturnsAtAnErrorIsADoubt(t *testing.T) {
-	watcher := func(atError func(*Process)) func(*Process, *zk.Conn) {
-		return func(p *Process, conn *zk.Conn) {
-			for ; p.Running(); time.Sleep(time.Second) {
-				if _, _, err := conn.Exists("/a"); err != nil {
-					atError(p)
-					return
-				}
-				p.ViewMissing("/a")
-			}
-		}
-	}
-	require.Equal(t, []string{"view-converges: the program returns after an error"}, doubtsOf(t, watcher(func(*Process) {}), briefCut))
-	require.Empty(t, doubtsOf(t, watcher(func(p *Process) { p.Retract("/a") }), briefCut))
+func TestStateOfEarlierRunsIsNamed(t *testing.T) {
+	slowtest.EndToEnd(t)
+	t.Parallel()
+	seeds := "-zoobreak.seeds=1.." + strconv.Itoa(3*runtime.NumCPU()) // some worker gets a third run
+	passed, output := victim(t, t.TempDir(), "^Captured$", seeds)
+	require.True(t, passed, output)
+	require.Contains(t, output, "using one process per run: a captured or package-level variable")
+
+	passed, output = victim(t, t.TempDir(), "^Accumulated$", seeds, "-zoobreak.shrink=0")
+	require.False(t, passed, output)
+	require.Contains(t, output, "The usual cause is a captured or package-level variable")
 }
 
-// atLock lets each client hold a lock again and again. The turn must declare the release.
-func atLock(turn func(*Process, *zk.Conn)) func(*Process, *zk.Conn) {
-	return func(p *Process, conn *zk.Conn) {
-		for ; p.Running(); time.Sleep(300 * time.Millisecond) {
-			if p.Acquiring("/owner"); awaitOwnership(p, conn) {
-				p.Acquired(0)
-				turn(p, conn)
-			}
-		}
+func TestOperationsArriveAndShrink(t *testing.T) {
+	slowtest.EndToEnd(t)
+	t.Parallel()
+	dir := t.TempDir()
+	_, output := victim(t, dir, "^Operated$")
+	require.Contains(t, output, "dropped 17")
+	saved, err := campaign.LoadRepro(files(t, filepath.Join(dir, kept, "*.json"))[0])
+	require.NoError(t, err)
+	require.Len(t, saved.Plan.Ops, 1)
+
+	_, output = victim(t, dir, "^Operated$", "-zoobreak.seeds=", "-zoobreak.seed=7", "-zoobreak.shrink=0")
+	require.Regexp(t, `zoobreak.seed 7\b`, output, "the saved plan must not run before that seed")
+}
+
+func TestAHuntInsideRapidIsRefusedOnce(t *testing.T) {
+	passed, output := victim(t, t.TempDir(), "^InRapid$")
+	require.False(t, passed)
+	require.Equal(t, 1, strings.Count(output, "the inputs of rapid.Check cannot reach the program"), output)
+}
+
+func TestFuzzingIsRefused(t *testing.T) {
+	passed, output := victim(t, t.TempDir(), "^Fuzzed$")
+	require.False(t, passed)
+	require.Regexp(t, `(?s)the inputs of go test -fuzz cannot reach the program.*zoorapid.Operations`, output)
+}
+
+func TestADataRaceIsAFinding(t *testing.T) {
+	passed, output := victim(t, t.TempDir(), "^DataRace$", "-zoobreak.shrink=0", "-test.timeout=2m")
+	require.Equal(t, buildSetting("-race") != "true", passed, output)
+	if !passed {
+		require.Regexp(t, `(?s)data-race \[bug\].*by goroutine.*silence_test.go.*Previous write.*silence_test.go.*zoobreak.seed 1`, output)
+		require.Contains(t, output, "the race detector reports")
+		require.NotContains(t, output, "sim/guest")
 	}
 }
 
-func TestAHoldThatStarvesItsWaitersIsADoubt(t *testing.T) {
-	holding := func(from, length time.Duration) func(*Process, *zk.Conn) {
-		return atLock(func(p *Process, conn *zk.Conn) {
-			time.Sleep(200 * time.Millisecond)
-			if began := p.Elapsed(); began > from && began < from+time.Second {
-				for p.Running() && p.Elapsed() < began+length {
-					time.Sleep(time.Second)
-				}
-			}
-			p.Released()
-			conn.Delete("/owner", -1)
-		})
-	}
-	require.Equal(t, []string{"lock-granted: the holder never releases it"}, doubtsOf(t, holding(3*time.Second, time.Hour)))
-	require.Empty(t, doubtsOf(t, holding(3*time.Second, 30*time.Second)), "one long turn")
-	require.Empty(t, doubtsOf(t, holding(0, time.Hour)), "a leader")
-}
-
-func TestAnOverlapAfterAnInnerReleaseIsADoubt(t *testing.T) {
-	nested := func(innerUnlocks bool) func(*Process, *zk.Conn) {
-		return atLock(func(p *Process, conn *zk.Conn) {
-			p.Acquired(0)
-			if p.Released(); innerUnlocks {
-				conn.Delete("/owner", -1)
-			}
-			time.Sleep(400 * time.Millisecond)
-			if p.Released(); !innerUnlocks {
-				conn.Delete("/owner", -1)
-			}
-		})
-	}
-	require.Equal(t, []string{"one-holder: overlap; after an inner release"}, doubtsOf(t, nested(true)))
-	require.Empty(t, doubtsOf(t, nested(false)))
-	require.Empty(t, doubtsOf(t, atLock(func(p *Process, conn *zk.Conn) {
-		p.Acquired(0)
-		time.Sleep(400 * time.Millisecond)
-		p.Released()
-		conn.Delete("/owner", -1)
-	})), "a hold that is declared again")
-}
-
-func TestAnExcuseEndsOnceTheSystemIsHealthy(t *testing.T) {
-	const fault = "at 2s for 2s cut client 1"
-	failsAt := func(second time.Duration) func(*Process, *zk.Conn) {
-		return func(p *Process, _ *zk.Conn) {
-			for ; p.Running(); time.Sleep(time.Second) {
-				p.Attempt("serve", func() error {
-					if p.Elapsed().Truncate(time.Second) == second*time.Second {
-						return errors.New("busy")
-					}
-					return nil
-				})
-			}
-		}
-	}
-	require.Equal(t, []string{"attempt: serve; busy"}, doubtsOf(t, failsAt(12), fault))
-	require.Empty(t, doubtsOf(t, failsAt(3), fault))
-
-	lateFrom := func(second time.Duration) func(*Process, *zk.Conn) {
-		return func(p *Process, _ *zk.Conn) {
-			p.Eventually("it runs", true)
-			sleepUntil(p, second*time.Second)
-			p.Within("served", fmt.Sprint(p.Index()), time.Second)
-			time.Sleep(2 * time.Second)
-			p.Happened("served", fmt.Sprint(p.Index()))
-			<-p.Context().Done()
-		}
-	}
-	require.Equal(t, []string{"within: served"}, doubtsOf(t, lateFrom(11), fault))
-	require.Empty(t, doubtsOf(t, lateFrom(2), fault))
-}
-
-func TestARefusalIsNoLostConnection(t *testing.T) {
-	createsTwice := func(p *Process, conn *zk.Conn) {
-		create := func() error { _, err := conn.Create("/member", nil, 0, zk.WorldACL(zk.PermAll)); return err }
-		if p.Index() == 1 {
-			p.Attempt("register", create)
-			sleepUntil(p, 5*time.Second)
-			p.Attempt("register", create)
-		}
-		<-p.Context().Done()
-	}
-	require.Equal(t, []string{"attempt: register; zk: node already exists"}, doubtsOf(t, createsTwice, "at 2s for 2s cut client 1"))
-	require.Empty(t, doubtsOf(t, createsTwice, "on replying [create:/member] 1 reset it"), "after a lost reply")
-}
-
-func TestARunCountsTheCallsThatAFaultWouldExcuse(t *testing.T) {
-	excusable := func(faults ...string) int {
-		out := underIn(t, World{Clients: 1}, attempting(func(_ *Process, read func() error) func() error { return read }), faults...)
-		return recorded.Items(out.Recipes.Properties)[0].Excusable
-	}
-	require.Zero(t, excusable())
-	require.InDelta(t, 4, excusable("at 2s for 2s cut client 1"), 3, "fewer than the recovery time has")
+func TestARaceHasOneSignatureInEitherOrder(t *testing.T) {
+	put := "  runtime.mapassign()\n      " + standardRoot + "runtime/map.go:9 +0x0\n  a.org/kv.put()\n      /kv/kv_test.go:7 +0x1\n"
+	get := "  a.org/kv.get()\n      /kv/kv_test.go:12 +0x1\n  guest.Start()\n      " + moduleRoot + "sim/guest/process.go:3 +0x2\n"
+	const head = "==================\nWARNING: DATA RACE\n"
+	one := raceFinding(head + "Read at 0x10 by goroutine 8:\n" + get + "\nPrevious write at 0x10 by goroutine 9:\n" + put)
+	other := raceFinding(head + "Write at 0x20 by goroutine 5:\n" + put + "\nPrevious read at 0x20 by goroutine 6:\n" + get)
+	require.Equal(t, "data-race: in kv.get and kv.put", one.Signature)
+	require.Equal(t, one.Signature, other.Signature)
+	require.Equal(t, "nothing orders the read at kv_test.go:12 and the write at kv_test.go:7", one.Message)
+	require.NotContains(t, one.Detail, "guest.Start")
+	require.Nil(t, raceFinding(""))
 }
