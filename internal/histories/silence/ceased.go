@@ -30,7 +30,7 @@ func (m moment) ceases(s *series, all []*series) []lull {
 		x.Innocent, x.Message = "the end of its work, or a long backoff", fmt.Sprintf("%s; no such call has followed by %s", text, m.now)
 		return []lull{{x, failed.At, max(m.dueAt(failed.At), failed.At.Add(2*s.longestPause()))}}
 	}
-	if s.exit.At.Sub(failed.At) > held.Recently || hasFailedOrRestarted(m.Index, s.exit) {
+	if s.exit.At.Sub(failed.At) > held.Recently || isExplained(m.Index, s.exit) {
 		return nil
 	}
 	x := s.suspect(returnsShape, returnsHeadline, failed.Seq, s.exit.Seq)
@@ -68,11 +68,16 @@ func (m moment) mayHaveLostRole(s *series, all []*series) bool {
 	if len(worked) >= leastRepeats && slices.ContainsFunc(all, takesOver) {
 		return true
 	}
-	return s.exit == nil && m.standsBy(s.process, recent)
+	return s.exit == nil && m.standsBy(s.process, recent, failed)
 }
 
-// standsBy reports whether a process has given up or lost something since a fact, and waits for its next turn.
-func (m moment) standsBy(process int, since *history.Fact) bool {
+// standsBy reports whether a process has given up or lost something since a fact, and waits for its next turn. One that has had
+// several turns since its last call has failed is no standby.
+func (m moment) standsBy(process int, since, failed *history.Fact) bool {
+	isEarlierOrOthers := func(h *held.Hold) bool { return h.Client != process || h.From < failed.Seq }
+	if len(slices.DeleteFunc(slices.Clone(m.Locks()), isEarlierOrOthers)) >= leastRepeats {
+		return false
+	}
 	endedTerm := func(h *held.Hold) bool {
 		return h.Client == process && h.Election && h.Until > since.Seq && h.Until != held.Endless
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 const (
@@ -33,7 +34,7 @@ func (d duty) isLike(o duty) bool {
 func returnsAfterErrors(x *held.Index) (all []Suspect) {
 	duties := dutiesOf(x)
 	for _, d := range duties {
-		if d.returned == nil || hasFailedOrRestarted(x, d.returned) {
+		if d.returned == nil || isExplained(x, d.returned) {
 			continue
 		}
 		stays := func(o duty) bool { return o.isLike(d) && o.returned == nil }
@@ -56,8 +57,7 @@ func returnsAfterErrors(x *held.Index) (all []Suspect) {
 	return all
 }
 
-// dutiesOf looks only at the time before the first request to stop. Nobody with a declaration is stopped sooner than the
-// others, except at a quiet end.
+// dutiesOf looks only at the time before all clients, or the rivals at a quiet end, were told to stop.
 func dutiesOf(x *held.Index) (all []duty) {
 	for i := 0; i < len(x.Facts) && x.Facts[i].At < x.StoppedAt() && x.Facts[i].Kind != factkind.RivalsStopped; i++ {
 		f := &x.Facts[i]
@@ -81,8 +81,12 @@ func dutiesOf(x *held.Index) (all []duty) {
 	return all
 }
 
-// hasFailedOrRestarted reports whether the end of a program is in the ledger anyway, or was not its last.
-func hasFailedOrRestarted(x *held.Index, exit *history.Fact) bool {
+// isExplained reports whether the end of a program was asked for, is in the ledger anyway, or was not its last.
+func isExplained(x *held.Index, exit *history.Fact) bool {
+	asked := func(s recorded.EarlyStop) bool { return s.Client == exit.Client && s.At <= exit.At }
+	if x.End != nil && slices.ContainsFunc(x.End.EarlyStops, asked) {
+		return true
+	}
 	return slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
 		failed := f.Kind == history.ProcessFailed && exit.At.Sub(f.At).Abs() <= held.Recently
 		return f.Client == exit.Client && (failed || f.Kind == history.ClientStarted && f.Seq > exit.Seq)
