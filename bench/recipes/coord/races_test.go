@@ -88,7 +88,7 @@ func TestInbox(t *testing.T) {
 			return
 		}
 		for turn := range turns(p) {
-			item := fmt.Sprint(p.Index(), "-", turn)
+			item := fmt.Sprint(p.Index(), "-", p.Life(), "-", turn) // a restarted program counts its turns anew
 			p.Enqueuing("mail", item)
 			if c.ensure("/inbox/"+item, 0) == nil {
 				p.Enqueued("mail", item)
