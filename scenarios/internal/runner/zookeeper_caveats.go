@@ -41,8 +41,9 @@ func (w *world) observeSteps(o *patterns.Observation, log *history.Log) {
 		if e.Clause.Kind != fault.Stop || e.Clause.Pattern != patterns.Stops || e.Fired == 0 {
 			continue
 		}
-		text := e.Clause.String()
-		if i := slices.IndexFunc(log.Facts, func(f history.Fact) bool { return f.Kind == history.FaultOn && f.Note == text }); i >= 0 {
+		recorded := *e.Clause.Record()
+		begins := func(f history.Fact) bool { return f.Kind == history.FaultOn && f.Fault != nil && *f.Fault == recorded }
+		if i := slices.IndexFunc(log.Facts, begins); i >= 0 {
 			o.Stops = append(o.Stops, patterns.Stopped{Fault: e.Clause, At: clock.Span(log.Facts[i].At.Sub(origin))})
 		}
 	}
