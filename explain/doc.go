@@ -1,5 +1,6 @@
 // Package explain describes the names that zoobreak prints, for people who have not read the code: rules, invariants, bugs,
-// naive recipes, recipes, hazards, faults, triggers, patterns, warnings and settings.
+// naive recipes, recipes, hazards, faults, triggers, patterns, warnings and settings. It has its own texts, because source
+// comments are written for maintainers.
 //
 // Owns: the prose (about.txt) and the step-by-step examples (steps.txt) of each explanation, which code fixes which naive
 // recipe (cures.txt, from which a test generates fixes.txt), and how an explanation is found and printed.

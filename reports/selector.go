@@ -9,7 +9,8 @@ import (
 )
 
 // rank is how much a timeline needs an event: the lower, the more. Each source offers its events with a rank. They are
-// sorted once, and each length of timeline is a prefix of that list.
+// sorted once, and each length of timeline is a prefix of that list. So a new kind of step needs one decision, and the
+// screen and the reports cannot disagree.
 type rank int
 
 const (

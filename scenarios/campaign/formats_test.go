@@ -31,7 +31,7 @@ var formats = []format{
 	{"history.jsonl", "One line per record, in order: `{\"op\": ...}`, `{\"fact\": ...}`, `{\"frame\": ...}`, `{\"disk\": ...}`, `{\"exchange\": ...}` or `{\"half_open\": ...}`. An `op` is a client operation, and a `fact` is an event of a server or of the simulator. A `frame` is a packet, and `disk` is a request to a guest's disk. An `exchange` is some traffic of a cluster's client, and `half_open` is a connection that outlived the server's end. A run with guests also has one line `{\"annotations\": ...}`, with the arguments of their requests and their call sites. The first line may be `{\"initial\": ...}`, with the state of ZooKeeper before the run. The last is `{\"end\": ...}`, which says when and how the run ended. Instants are nanoseconds since the start of the run.", []string{"../../history Op", "../../history Detail", "../../history Part", "../../history Stat", "../../history Grant", "../../history Fact", "../../history Fault", "../../history Target", "../../history Hosts", "../../history ServiceEvent", "../../history Frame", "../../history Exchange", "../../history HalfOpen", "../../history DiskEvent", "../../history Disk", "../../history DiskLoss", "../../history DiskDamage"}},
 	{"trace.jsonl", "A line for each event of the run.", []string{"../../history/outcome TraceEvent", "../../history/outcome Packet"}},
 	{"analysis.json", "One object, if `zoobreak analyse` has run: what the finding depends on.", []string{"../../reports Analysis", "../../reports Share", "../../reports Part", "../../reports Window", "../../reports Turn", "../../reports Around", "../../reports Cone", "../../reports Past", "../../reports Reach", "../../reports Order"}},
-	{"campaign.json", "One object, in the directory above: the data of `index.html`, for the last hunt or merge.", []string{"../../reports Campaign", "../../reports Entry", "../../reports ShrinkStep", "../../reports Property", "../../reports Coverage", "../../reports CodeCoverage", "../../reports PackageCoverage", "../../reports ErrorBranch", "../../reports Strategy", "../../reports Waits", "../../reports SlowRun", "../../reports Recovery", "../../reports Cost"}},
+	{"campaign.json", "One object, in the directory above: the data of `index.html`, for the last hunt or merge. Its schema lists the fields, and `go doc reports.Campaign` describes them.", nil},
 	{"hunt.json", "One object, in the directory above: the progress of the hunt that writes there. `zoobreak ui` shows it.", []string{"../../reports Progress"}},
 }
 
@@ -44,7 +44,7 @@ file; for a .jsonl file, the schema describes one line.
 <!-- go test ./scenarios/campaign -run Formats -rewrite updates the fields and types. Edit their descriptions here. -->
 `
 
-// The page lists every field that other programs can read. Its descriptions are written for users and edited in the page; a new
+// The page lists every field of a finding's files. Its descriptions are written for users and edited in the page; a new
 // field starts with its source comment.
 func TestFormatsAreWrittenDown(t *testing.T) {
 	file := filepath.Join("..", "..", "docs", "reference", "findings.md")
