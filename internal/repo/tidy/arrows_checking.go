@@ -137,6 +137,7 @@ var checkingArrows = []Arrow{
 	{"bench/recipes/coord", to("github.com/go-zookeeper/zk"), "recipes as a user would write them"},
 	{"bench/recipes/services", to("github.com/go-zookeeper/zk bench/recipes/coord"), "services as a user would write them"},
 	{"bench/snapshots", nil, "leaf: it runs builds of zoobreak as commands"},
+	{"bench/subtle/services", to("github.com/go-zookeeper/zk"), "services as a user would write them"},
 	{"bench/zookeeper", to("internal/zookeeper/conformance internal/zookeeper/conformance/overtcp internal/testkit/testport"), "plays the recordings against servers that it starts on free ports"},
 	{"bench/zookeeper", to("github.com/go-zookeeper/zk"), "a load is made by the client library that both servers are for"},
 	{"internal/zookeeper/conformance", to("wire"), "recordings name operations by their codes"},

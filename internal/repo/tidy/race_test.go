@@ -20,6 +20,7 @@ var unraced = map[string]string{
 	"bench/recipes/services":                 "it is the input of a benchmark",
 	"bench/reported":                         "it starts no goroutine",
 	"bench/snapshots":                        "it has no tests, and its two goroutines wait for commands",
+	"bench/subtle/services":                  "it is the input of a benchmark",
 	"bench/zookeeper":                        "its tests are about arithmetic",
 	"docs/course/exercises":                  "its tests run it in other builds",
 	"internal/host/gotest":                   "its test only looks up fields; the rest is raced in the tests of zootest",

@@ -29,6 +29,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"bench/recipes/coord", "is a user's code, which runs as a guest"},
 	{"bench/recipes/services", "is a user's code, which runs as a guest"},
 	{"bench/snapshots", "is a program that measures processor time"},
+	{"bench/subtle/services", "is a user's code, which runs as a guest"},
 	{"bench/zookeeper", "is a program that measures, in real time"},
 	{"internal/zookeeper/zkdata", "reads files"},
 	{"internal/zookeeper/apachezk", "runs Java"},
