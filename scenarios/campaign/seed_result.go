@@ -170,7 +170,7 @@ func addTotals(out, further *outcome.Outcome) {
 	}
 	for _, c := range further.Checks {
 		if c.Name == habits.CheckerName && c.Verdict == outcome.Pass { // no first run has it
-			out.Checks = append(slices.Clip(out.Checks), c)
+			out.Checks = append(out.Checks, c)
 		}
 	}
 	out.Warn(further.Warnings...)
