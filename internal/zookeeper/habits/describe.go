@@ -49,11 +49,15 @@ func (t *Traffic) errorBehind(s state) (mishap, bool) {
 		last = *s.last
 	}
 	all := slices.Concat(t.failedRequests(s.Class), t.otherMishaps(s.Class))
-	if s.Kind == Alive || s.Kind == Ephemeral { // their cause comes before their end
-		all = slices.DeleteFunc(all, func(m mishap) bool { return m.at > last.to && s.last != nil })
-	} else {
-		all = slices.DeleteFunc(all, func(m mishap) bool { return m.at < last.to || m.at > t.now })
-	}
+	all = slices.DeleteFunc(all, func(m mishap) bool {
+		switch {
+		case s.last == nil: // nothing ties another error to a habit that never began
+			return !m.own
+		case s.Kind == Alive || s.Kind == Ephemeral: // their cause comes before their end
+			return m.at > last.to
+		}
+		return m.at < last.to || m.at > t.now
+	})
 	if len(all) == 0 {
 		return mishap{}, false
 	}

@@ -270,3 +270,23 @@ func TestAnEditedWaitIsRefused(t *testing.T) {
 	assert.ErrorContains(t, (&habits.Wait{For: []habits.Habit{{}}}).Validate(), "for[0]: kind")
 	assert.ErrorContains(t, (&habits.Wait{LearnUntil: -1}).Validate(), "learn_until")
 }
+
+func TestWritesMayMoveIntoAMulti(t *testing.T) {
+	for _, requests := range [][2]string{{"setData", "multi"}, {"multi", "setData"}} {
+		paths := map[string]wire.Path{"setData": "/stats"}
+		stopped, _ := judge(t, func(t turn) {
+			name := requests[0]
+			if t.faulty {
+				name = requests[1]
+			}
+			t.request(name, paths[name])
+		}, 0)
+		assert.Empty(t, stopped, requests)
+	}
+}
+
+func TestAProgramThatReturnsAtTheStopWasAlive(t *testing.T) {
+	log := run(poller, true, 0)
+	log.Fact(history.Fact{Kind: history.Returned, Client: 1, At: at(end)})
+	assert.Empty(t, habits.Weakened(log, learn(poller), nil))
+}

@@ -52,12 +52,12 @@ func (t *Traffic) statesOf(habits []Habit, times Times) (all []state) {
 	return all
 }
 
-// sightingsOf adds those of the classes that may be the habit under another name, since an id need not have a digit.
+// sightingsOf adds those of the classes that may be the habit under another name.
 func (t *Traffic) sightingsOf(h Habit, habits []Habit) []sighting {
 	own := t.seen[h.Class]
 	all := slices.Clip(own)
 	for _, c := range t.classes() {
-		if c.Kind == h.Kind && differInOneName(c.Of, h.Of) && t.standsIn(c, h, habits) {
+		if c.resembles(h.Class) && t.standsIn(c, h, habits) {
 			all = append(all, t.seen[c]...)
 		}
 	}
@@ -67,7 +67,7 @@ func (t *Traffic) sightingsOf(h Habit, habits []Habit) []sighting {
 	return all
 }
 
-// standsIn reports whether a class with a similar name can have taken the place of a habit. One that is no habit itself
+// standsIn reports whether a class that resembles a habit can have taken its place. One that is no habit itself
 // must be new, or have become frequent, unless the run has never had the habit's own name.
 func (t *Traffic) standsIn(c Class, h Habit, habits []Habit) bool {
 	const frequent = 3
@@ -77,6 +77,15 @@ func (t *Traffic) standsIn(c Class, h Habit, habits []Habit) bool {
 	seen := t.seen[c]
 	isFrequent := len(seen) >= frequent && seen[len(seen)-frequent].from > t.healed
 	return len(t.seen[h.Class]) == 0 || seen[0].from >= t.firstFault || isFrequent
+}
+
+// resembles allows for an id without a digit, and for writes that a program sends now alone and now in a multi.
+func (c Class) resembles(habit Class) bool {
+	isSingleWrite := func(c Class) bool { return c.Kind == Set || c.Kind == Create || c.Kind == Delete }
+	if c.Kind == Multi && isSingleWrite(habit) || habit.Kind == Multi && isSingleWrite(c) {
+		return true
+	}
+	return c.Kind == habit.Kind && differInOneName(c.Of, habit.Of)
 }
 
 // differInOneName reports whether two paths are equal but for one of their names.

@@ -172,7 +172,9 @@ func (t *Traffic) addLives(roles Roles) {
 		if last := len(t.index.Sessions(p.Client)) - 1; last >= 0 {
 			s.session = t.index.Sessions(p.Client)[last].ID
 		}
-		if end != nil && t.index.Session(s.session).Opened() > end.Seq { // a supervisor has started it again
+		wasToldToStop := end != nil && end.At >= t.now
+		wasRestarted := end != nil && t.index.Session(s.session).Opened() > end.Seq
+		if wasToldToStop || wasRestarted {
 			end = nil
 		}
 		t.add(Class{Alive, roles[p.Client]}, t.heldUntil(s, end))
