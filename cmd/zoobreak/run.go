@@ -174,6 +174,11 @@ func runSeed(c *cobra.Command, pool *worker.Pool, s *scenarios.Scenario, q *work
 	if run.Plan != nil {
 		q.Plan = run.Plan.JSON()
 	}
+	if q.Output && run.Nth == 1 && run.Pattern != "" { // it failed before the first run, which alone shows its output
+		if run.Outcome, err = pool.Run(*q); err != nil {
+			return nil, err
+		}
+	}
 	switch {
 	case run.Runs == 1 && run.Pattern == "" || asJSON(c):
 	case run.Pattern == "":
