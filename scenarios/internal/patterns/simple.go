@@ -65,13 +65,14 @@ func simpleCut(d *Draft, timed fault.Clause) (fault.Clause, bool) {
 
 func simplePause(d *Draft, timed fault.Clause) (fault.Clause, bool) {
 	c := d.drawer().caveat(fault.Pause, fault.OnAcquire, 1)
-	c.For, c.Scaled = d.drawer().pastSession(), true
+	// Only thorough lets a pause grow with the session, or outlast those that the pattern pauses draws.
+	c.For, c.Scaled = min(d.drawer().pastSession(), clock.Span(2*d.Menu.Session)), d.Thorough
 	return d.atHolderOr(c, timed), d.PausesClients && clientPauses.appliesTo(d.System)
 }
 
-// atHolderOr keeps a fault that waits for a holder only if the programs declare one.
+// atHolderOr keeps a fault that waits for a holder only if the programs declare one, and it may wait from their start.
 func (d *Draft) atHolderOr(c, timed fault.Clause) fault.Clause {
-	if d.Seen == nil || !d.Seen.Holders {
+	if d.Seen == nil || !d.Seen.Holders || d.sparesSetUp() {
 		c.Who, c.At, c.On, c.Nth = timed.Who, timed.At, "", 0
 	}
 	return c
@@ -90,7 +91,7 @@ func simpleLostReply(d *Draft, timed fault.Clause) (fault.Clause, bool) {
 	c.At = timed.At
 	if later := d.writtenAfter(timed.At); len(later) > 0 {
 		c.Request = later[d.Turn/defaults.SeedsPerRoot%uint64(len(later))]
-	} else if all := d.writtenAfter(0); len(all) > 0 {
+	} else if all := d.writtenAfter(0); len(all) > 0 && !d.sparesSetUp() {
 		c.At, c.Request = 0, all[len(all)-1]
 	}
 	return c, true

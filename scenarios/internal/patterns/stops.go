@@ -144,6 +144,9 @@ func newStopper(d *Draft) *stopper {
 	if warm := d.Seen.Warm; time.Duration(warm) <= d.Menu.Until/2 && d.Turn%4 != 0 { // most seeds share the warm-up of JVMs
 		s.from = warm
 	}
+	if d.sparesSetUp() {
+		s.from = max(s.from, clock.Span(d.Menu.From))
+	}
 	return s
 }
 

@@ -108,6 +108,10 @@ func (s *System) meets(needs []Need) bool {
 
 func (s *System) has(k fault.Kind) bool { return slices.Contains(s.Menu.Kinds, k) }
 
+// sparesSetUp reports whether a test relies on having no fault before Menu.From. It has then left out the default patterns, or
+// has chosen a later time than that of clients by default. Beside the user's servers the default is later, so that says nothing.
+func (s *System) sparesSetUp() bool { return !s.Defaults || s.Users == nil && s.Menu.From > s.Usual/20 }
+
 // aimed adapts new faults to a cluster that has only one server.
 func (s *System) aimed(faults []fault.Clause) []fault.Clause {
 	if s.Serves && s.Servers == 1 {
