@@ -20,7 +20,7 @@ func TestSimpleRunsHaveOnlyAllowedKinds(t *testing.T) {
 		kinds  []fault.Kind
 	}{
 		"by default":             {func(*scenarios.Scenario) {}, []fault.Kind{fault.Expire, fault.Cut, fault.Reset}},
-		"with kills":             {func(s *scenarios.Scenario) { s.Story = patterns.Kills(s.Faults, true) }, []fault.Kind{fault.Expire, fault.Cut, fault.Reset, fault.Kill}},
+		"with kills":             {(*scenarios.Scenario).KillGuests, []fault.Kind{fault.Expire, fault.Cut, fault.Reset, fault.Kill}},
 		"without expiries":       {func(s *scenarios.Scenario) { s.Without(fault.Expire) }, []fault.Kind{fault.Cut, fault.Reset}},
 		"with only basic faults": {func(s *scenarios.Scenario) { s.Production = false }, nil},
 		"without faults":         {func(s *scenarios.Scenario) { s.Faults.Max = 0 }, nil},

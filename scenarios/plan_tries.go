@@ -95,6 +95,10 @@ func (s *Scenario) drawAlone(t planner.Try) *Plan {
 		return nil
 	}
 	p := s.drawFor(t, ofEnsemble, func(system *patterns.System) patterns.Drawn { return system.DrawAlone(t.Seed, t.Pattern) })
+	// The gate does not know which kills and pauses the Story allows.
+	if slices.ContainsFunc(p.Faults, patterns.IsBesideStory) && s.narrowsRequests() {
+		p.Faults = slices.DeleteFunc(p.Faults, patterns.IsBesideStory)
+	}
 	if !patterns.Tests(t.Pattern, p.Faults) {
 		return nil
 	}
@@ -133,7 +137,7 @@ func (s *Scenario) aimsTriggers(p *Plan) bool {
 }
 
 func (s *Scenario) aim(p *Plan, seen *patterns.Observation) {
-	if seen != nil && seen.Activity != nil && slices.ContainsFunc(p.Faults, aimsAtActivity) {
+	if seen != nil && seen.Activity != nil && slices.ContainsFunc(p.Faults, aimsAtActivity) && !s.narrowsRequests() {
 		s.aimAtActivity(p, *seen.Activity)
 	}
 	if !s.aimsTriggers(p) {

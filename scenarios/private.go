@@ -31,8 +31,9 @@ type moduleMethods struct {
 	// FirstPlan, if set, answers for Draw. A hunt gives a strategy the plans that its own seeds begin with.
 	FirstPlan func(seed uint64) *Plan
 
-	limits *limits // of the searches; see Within
-	moves  bool    // MoveServers was called
+	added  patterns.Story // the Story as AddStory alone would have made it
+	limits *limits        // of the searches; see Within
+	moves  bool           // MoveServers was called
 }
 
 // Restrict is Scenario.restrict.

@@ -15,13 +15,40 @@ import (
 
 // AddStory lets plans have more faults, behind those of the Story that there is.
 func (s *Scenario) AddStory(draw func(key rng.Key) []fault.Clause) {
-	before := s.Story
-	s.Story = func(key rng.Key) (all []fault.Clause) {
+	own := private.Of(s)
+	s.Story, own.added = followedBy(s.Story, draw), followedBy(own.added, draw)
+}
+
+func followedBy(before, draw patterns.Story) patterns.Story {
+	return func(key rng.Key) (all []fault.Clause) {
 		if before != nil {
 			all = before(key)
 		}
 		return append(all, draw(key)...)
 	}
+}
+
+// narrowsRequests reports whether a test keeps kills and similar faults from some clients or times: its fault set has fewer
+// clients, or it has wrapped or replaced the Story. Those faults must then stay as the Story draws them.
+func (s *Scenario) narrowsRequests() bool {
+	const samples = 32 // a wrapper may leave some stories as they are
+	if s.Faults.Clients < s.Clients {
+		return true
+	}
+	for i := range uint64(samples) {
+		if key := rng.New(i); !slices.Equal(requestedIn(s.Story, key), requestedIn(private.Of(s).added, key)) {
+			return true
+		}
+	}
+	return false
+}
+
+// requestedIn returns the faults of clients that a story draws for the entries of with. The story may be nil.
+func requestedIn(story patterns.Story, key rng.Key) []fault.Clause {
+	if story == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(story(key)), func(c fault.Clause) bool { return !patterns.IsOfStory(c) || !c.NeedsOwnClient() })
 }
 
 // StoryOf returns the faults that the Story adds to the plan of a seed.

@@ -65,6 +65,11 @@ func IsOfStory(c fault.Clause) bool {
 	return p != nil && p.inStory
 }
 
+// IsBesideStory reports whether a fault kills or pauses a client because the test has asked for that, but is not from the story.
+func IsBesideStory(c fault.Clause) bool {
+	return (simple.drew(c) || stops.drew(c)) && c.NeedsOwnClient()
+}
+
 // SetStory sets the Story. A user's story may repeat faults of a saved plan, which lose their names here and so become custom.
 func (s *System) SetStory(faults []fault.Clause) {
 	s.Story = slices.Clone(faults)
