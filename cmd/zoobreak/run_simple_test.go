@@ -11,7 +11,11 @@ func TestRunShowsTheOutputOfASimpleRunThatFails(t *testing.T) {
 	if !withKazoo(t) {
 		return
 	}
-	_, zoobreak := programsIn(t, map[string]string{"a.py": `print("hello", flush=True); raise SystemExit(1)`})
+	const program = `import os, kazoo.client
+kazoo.client.KazooClient(os.environ["ZOOKEEPER"]).start()
+print("hello", flush=True)
+raise RuntimeError`
+	_, zoobreak := programsIn(t, map[string]string{"a.py": program})
 	r := zoobreak("run", "--output", "--clients=1", "--", "/usr/bin/python3", "a.py")
 	require.Equal(t, 1, r.code, r.out+r.err)
 	require.Contains(t, r.out, "that of the pattern simple")
