@@ -41,7 +41,9 @@ func (j *judge) decideStorms(book ledger) {
 	for _, x := range j.End.RepeatedErrors {
 		s := j.stormOf(x)
 		if s.isRetry() {
-			book.out.Warn(s.warning())
+			w := s.warning()
+			w.Level = j.levelOfStorm(x.Shape)
+			book.out.Warn(w)
 			continue
 		}
 		e := &entry{kind: recorded.OwnCheck, process: x.Process, at: x.Noticed, decision: harmless}
@@ -52,6 +54,25 @@ func (j *judge) decideStorms(book ledger) {
 		}
 		book.enter(e, j.run.Seed)
 	}
+}
+
+// levelOfStorm is Level2 for an error that no incarnation has repeated as its first. Level 1 knows only that one, and a test
+// may have accepted it by its name.
+func (j *judge) levelOfStorm(shape string) warnings.Level {
+	all := j.End.RepeatedErrors
+	for i, x := range all {
+		precedes := func(earlier recorded.RepeatedError) bool {
+			endsBetween := func(f history.Fact) bool {
+				return f.Client == x.Process && earlier.Noticed <= f.At && f.At <= x.Since && held.EndsIncarnation(&f)
+			}
+			onlyAnswers := earlier.Process < 0 && 2*earlier.Prompted >= earlier.Rounds // of a server, which level 1 passes over
+			return earlier.Process == x.Process && !onlyAnswers && !slices.ContainsFunc(j.Facts, endsBetween)
+		}
+		if x.Shape == shape && !slices.ContainsFunc(all[:i], precedes) {
+			return warnings.Lax
+		}
+	}
+	return warnings.Level2
 }
 
 // storm is a repeated error, with what the history shows of its process.

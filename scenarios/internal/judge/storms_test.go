@@ -57,3 +57,19 @@ func TestAStormNeedsASignOfARetry(t *testing.T) {
 		assert.Equal(t, !c.isStorm, out.Ledger[0].Excuse.Name == "no-retry", c.name)
 	}
 }
+
+func TestAFurtherStormOfOneIncarnationIsOfLevel2(t *testing.T) {
+	const second = clock.Instant(time.Second)
+	failsOnSecond := func(process int, strict warnings.Level) bool {
+		s := emptyStory()
+		first := recorded.RepeatedError{Process: 1, Shape: "first", Message: "retrying", Noticed: 3 * second, Lines: 151, Rounds: 150}
+		further := first
+		further.Process, further.Shape = process, "further"
+		s.log.End.RepeatedErrors = []recorded.RepeatedError{first, further}
+		_, found := s.decide(Run{Strict: strict}).Find("retry-storm: further")
+		return found
+	}
+	assert.False(t, failsOnSecond(1, warnings.Level1))
+	assert.True(t, failsOnSecond(1, warnings.Level2))
+	assert.True(t, failsOnSecond(2, warnings.Level1))
+}
