@@ -150,6 +150,7 @@ func For(engine int) Rules {
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),
 		SignaturesKeepHexIDs: until(5),
+		StaleChildrenAlike:   until(12),
 		KnownLossUnnamed:     until(9),
 		SecretsInSignatures:  until(7),
 
