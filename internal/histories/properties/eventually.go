@@ -58,11 +58,12 @@ func (c *condition) decidedAt(end *history.Fact) clock.Instant {
 }
 
 func (set Set) checkEventually(log *history.Log, check *outcome.Check) {
-	end := endOfWait(log)
-	if end == nil {
+	awaited := endOfWait(log)
+	if awaited == nil {
 		check.Properties = set.skippedConditions(log)
 		return
 	}
+	end := endOfConditions(log, awaited)
 	conditions, gap := set.conditions(log, end)
 	check.Reason = gap
 	for _, c := range conditions {
@@ -72,7 +73,7 @@ func (set Set) checkEventually(log *history.Log, check *outcome.Check) {
 		case f.Rule == PanicRule || c.overdue:
 			report(check, f)
 		case !c.ended && c.stableAt(end) > end.At:
-			f.Message, f.Evidence = c.describe(end), append(f.Evidence, end.Seq)
+			f.Message, f.Evidence = c.describe(end), append(f.Evidence, awaited.Seq)
 			if f.Property != nil {
 				set.addOnset(log, &f, end.Seq)
 			}

@@ -82,6 +82,18 @@ func TestStatedConditions(t *testing.T) {
 	})
 }
 
+func TestAWaitForCallsChangesNoCondition(t *testing.T) {
+	verdict := func(r *run, decided int) outcome.Verdict {
+		wait := usualWait
+		wait.Decided = second(decided)
+		require.Zero(t, Set{}.Remaining(&r.log, wait, second(90)))
+		r.log.Fact(history.Fact{Kind: factkind.PropertiesAwaited, At: second(90), Guest: &history.Guest{Wait: &wait}})
+		return Set{}.Checkers()[1].Check(&r.log).Verdict
+	}
+	require.Equal(t, outcome.Pass, verdict(newRun().is(1, true).is(84, false).is(85, true), 20), "a late relapse")
+	require.Equal(t, outcome.Fail, verdict(newRun().is(1, false).is(75, true), 70), "true too late")
+}
+
 func TestConditionsOfTheTree(t *testing.T) {
 	drained := func(t *Tree) error {
 		if left := t.Glob("/q/*"); len(left) > 0 {

@@ -45,7 +45,10 @@ func HasOpenStatements(log *history.Log) bool {
 func (set Set) Remaining(log *history.Log, w recorded.Wait, now clock.Instant) time.Duration {
 	end := &history.Fact{Seq: held.Endless, At: now, Guest: &history.Guest{Wait: &w}}
 	next := max(w.Since.Add(w.Stay), nextLookAtAttempts(log, end))
-	conditions, _ := set.conditions(log, end)
+	var conditions []*condition
+	if w.Decided == 0 {
+		conditions, _ = set.conditions(log, end)
+	}
 	for _, c := range conditions {
 		next = max(next, c.decidedAt(end))
 		if c.function != nil {
@@ -66,6 +69,16 @@ func endOfWait(log *history.Log) *history.Fact {
 		}
 	}
 	return nil
+}
+
+// endOfConditions returns the end of a wait as it would be without the wait for calls, which must not change a condition's verdict.
+func endOfConditions(log *history.Log, awaited *history.Fact) *history.Fact {
+	decided := awaited.Guest.Wait.Decided
+	i := slices.IndexFunc(log.Facts, func(f history.Fact) bool { return f.At > decided })
+	if decided == 0 || i < 0 {
+		return awaited
+	}
+	return &history.Fact{Seq: log.Facts[i].Seq, At: decided, Guest: awaited.Guest}
 }
 
 func statementOf(f *history.Fact) *recorded.Statement {

@@ -42,6 +42,8 @@ type Wait struct {
 	Converge time.Duration `json:"converge"` // in which a condition must then come to hold
 	Stay     time.Duration `json:"stay"`     // for which it must go on holding
 	Recovery time.Duration `json:"recovery"` // after each fault, in which no deadline's clock runs
+	// Decided, if set, is when all properties were decided. The run has then waited on for calls that were open or had ceased.
+	Decided clock.Instant `json:"decided,omitempty"`
 	// SparesEndings says that a function of the tree does not fail because the programs have ended.
 	SparesEndings bool `json:"spares_endings,omitempty"`
 	// Quorum, if set, lets those clocks run while a minority of ZooKeeper's servers is away.

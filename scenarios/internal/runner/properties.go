@@ -27,7 +27,7 @@ func (w *world) awaitProperties() error {
 		return nil
 	}
 	wait := w.newWait()
-	for left := wait.Stay; left > 0; left = w.remaining(wait) {
+	for left := wait.Stay; left > 0; left = w.remaining(&wait) {
 		if err := w.pass(left); err != nil {
 			return err
 		}
@@ -38,14 +38,18 @@ func (w *world) awaitProperties() error {
 	return nil
 }
 
-// remaining returns how long the run should go on before it looks at the properties again, or 0.
-func (w *world) remaining(wait recorded.Wait) time.Duration {
+// remaining returns how long the run should go on before it looks at the properties again, or 0. It notes in the wait
+// from when only calls keep it going.
+func (w *world) remaining(wait *recorded.Wait) time.Duration {
 	log := w.log.Sorted()
-	left := w.scenario.Properties.Remaining(log, wait, w.now())
+	left := w.scenario.Properties.Remaining(log, *wait, w.now())
 	if left > 0 || w.plan.Rules.SilenceUnawaited {
 		return left
 	}
-	return silence.RemainingForCalls(log, wait, w.now())
+	if left = silence.RemainingForCalls(log, *wait, w.now()); left > 0 && wait.Decided == 0 {
+		wait.Decided = w.now()
+	}
+	return left
 }
 
 // awaitTurn lets the programs run on while one keeps a lock for much longer than usual, and others wait for it.
