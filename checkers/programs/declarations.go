@@ -235,7 +235,7 @@ func (x *run) answeredBy(settled *history.Fact) bool {
 func (x *run) checkSettled(d *ledger, settled *history.Fact, r *checkers.Result) {
 	for _, f := range d.standing {
 		r.Examined(1)
-		m := cmp.Or(d.checkSince(f, midpoint(settled)), d.checkEachChild(f, midpoint(settled)))
+		m := cmp.Or(d.checkSince(f, midpoint(settled)), d.checkEachChild(f, settled))
 		if m == nil {
 			continue
 		}

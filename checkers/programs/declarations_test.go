@@ -138,6 +138,14 @@ func TestEachChildOfABusyDirectoryIsJudged(t *testing.T) {
 	require.Len(t, missing, 1)
 	require.Contains(t, missing[0].Message, "still does not see /c/kept")
 	require.Empty(t, findings(func(second int, _ string) []string { return []string{fmt.Sprint(second - 1), "kept"} }), "it only lags")
+
+	withGrace := func(second int, _ string) (children []string) {
+		for child := max(10, second-7); child <= second; child++ {
+			children = append(children, fmt.Sprint(child))
+		}
+		return append(children, "kept")
+	}
+	require.Empty(t, findings(withGrace), "it keeps each removed child for a while")
 }
 
 func TestAViewOfChildrenMayWorkOffABacklog(t *testing.T) {

@@ -4,15 +4,14 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 // checkEachChild is checkSince for a directory whose children keep changing. It returns a mismatch if the view has been wrong
-// about one and the same child ever since an instant, whatever it has shown of the others.
-func (d *ledger) checkEachChild(view *history.Fact, since clock.Instant) *mismatch {
-	now := d.truth.now()
+// about one and the same child ever since the middle of a settle time, whatever it has shown of the others.
+func (d *ledger) checkEachChild(view, settled *history.Fact) *mismatch {
+	now, since := d.truth.now(), midpoint(settled)
 	if view.Kind != history.DeclaredChildren || now == nil || now.unknown || d.truth.gaps || d.check(view, now) == nil {
 		return nil
 	}
@@ -36,7 +35,7 @@ func (d *ledger) checkEachChild(view *history.Fact, since clock.Instant) *mismat
 		if latest[change.Path] != change || slices.ContainsFunc(views[first-1:], isRight) {
 			continue
 		}
-		if !mayBeBacklog(views, changes[:i]) {
+		if !mayBeBacklog(views, changes[:i]) && !mayBeDelayed(views, changes, change, settled) {
 			return d.wrongChild(view, change, now)
 		}
 	}
@@ -79,6 +78,27 @@ func mayBeBacklog(views, changes []*history.Fact) bool {
 	isNewer := func(child wire.Path) bool { return !known[child] }
 	showsNewer := func(v *history.Fact) bool { return slices.ContainsFunc(childrenIn(v), isNewer) }
 	return len(views) <= len(changes)+1 && !slices.ContainsFunc(views, showsNewer)
+}
+
+// mayBeDelayed reports whether, in the settle time, the views have followed a change of the same kind only after half as long as one
+// is now overdue. A program may keep a removed member for a grace period, and show new ones at once.
+func mayBeDelayed(views, changes []*history.Fact, overdue, settled *history.Fact) bool {
+	later := map[wire.Path]bool{} // a view of such a child may follow its next change
+	for _, c := range slices.Backward(changes) {
+		if c.At < settled.Guest.Since {
+			break
+		}
+		if !later[c.Path] && c.Guest.Missing == overdue.Guest.Missing {
+			follows := func(v *history.Fact) bool { return v.At >= c.At && shows(v, c.Path) != c.Guest.Missing }
+			i := slices.IndexFunc(views, follows)
+			wasWrong := i > 0 && shows(views[i-1], c.Path) == c.Guest.Missing
+			if wasWrong && 2*views[i].At.Sub(c.At) >= settled.At.Sub(overdue.At) {
+				return true
+			}
+		}
+		later[c.Path] = true
+	}
+	return false
 }
 
 // wrongChild describes a view that has missed a change. Its shape is that of a view which is wrong in nothing else.
