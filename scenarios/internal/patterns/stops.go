@@ -24,9 +24,10 @@ var stops = thoroughPattern(Stops,
 	always, stopAtSteps, needsEnsembleClients)
 
 const (
-	// shortHunt is the number of seeds that have few runs of this pattern. A longer hunt goes deeper.
+	// chainLength is how many runs continue each other. A longer chain finds less than a new one does.
+	chainLength = 3
+	// shortHunt is the number of seeds that have one chain. Later ones have a second, which knows what the first has revealed.
 	shortHunt                 = 20
-	earlyRounds, laterRounds  = 3, 5
 	mostRevealed, mostPending = 100, 4
 )
 
@@ -38,8 +39,8 @@ type Stopped struct {
 
 // Descent is what the earlier runs of the pattern stops pass on.
 type Descent struct {
-	Round int      `json:"round"` // how many there were
-	Usual []string `json:"usual"` // the names of the steps of a run without faults
+	Round int            `json:"round"` // how many there were
+	Usual []caveats.Step `json:"usual"` // the steps of a run without faults
 }
 
 // WithoutSteps returns the observation without what only the pattern stops needs, which is most of its size.
@@ -54,14 +55,14 @@ func (o *Observation) Deeper(seed uint64, last Observation) *Observation {
 	if o == nil || len(last.Steps) == 0 {
 		return nil
 	}
-	rounds := laterRounds
-	if seed <= shortHunt {
-		rounds = earlyRounds
+	round := o.round() + 1
+	if round == 2*chainLength || round == chainLength && seed <= shortHunt {
+		return nil
 	}
 	next := &Observation{Complete: true, Exits: o.Exits, Warm: o.Warm, Steps: last.Steps, Stops: last.Stops}
-	next.Descent, next.Revealed = &Descent{Round: o.round() + 1, Usual: o.usualSteps()}, o.revealedWith(last.Steps)
-	if next.Descent.Round >= rounds {
-		return nil
+	next.Descent, next.Revealed = &Descent{Round: round, Usual: o.calmSteps()}, o.revealedWith(last.Steps)
+	if round == chainLength {
+		next.Steps, next.Stops = o.calmSteps(), nil
 	}
 	return next
 }
@@ -73,11 +74,15 @@ func (o *Observation) round() int {
 	return o.Descent.Round
 }
 
-func (o *Observation) usualSteps() (names []string) {
+func (o *Observation) calmSteps() []caveats.Step {
 	if o.Descent != nil {
 		return o.Descent.Usual
 	}
-	for _, s := range o.Steps {
+	return o.Steps
+}
+
+func (o *Observation) usualSteps() (names []string) {
+	for _, s := range o.calmSteps() {
 		names = append(names, s.Name)
 	}
 	return names
@@ -116,7 +121,7 @@ func stopAtSteps(d *Draft) {
 	}
 	s, key := newStopper(d), d.Key.Int(uint64(d.Seen.round()))
 	more := rng.Pick(key.Of("more"), 2, 3, 4, 6)
-	if d.Seen.Descent != nil && s.continueLastRun(key.Of("target")) {
+	if d.Seen.round()%chainLength > 0 && s.continueLastRun(key.Of("target")) {
 		more = rng.Pick(key.Of("more"), 0, 0, 2, 4) // a later fault often repairs what this one has left undone
 	}
 	s.spread(key.Of("spread"), more)

@@ -105,7 +105,7 @@ func TestALaterRunRepeatsTheLastUpToItsNewStop(t *testing.T) {
 	}
 }
 
-func TestLaterSeedsGoDeeper(t *testing.T) {
+func TestLaterSeedsHaveASecondChain(t *testing.T) {
 	runs := func(seed uint64) (n int) {
 		for aim := systemWithSteps().Seen; aim != nil; aim = aim.Deeper(seed, *aim) {
 			n++
