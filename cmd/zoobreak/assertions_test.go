@@ -24,7 +24,7 @@ echo '{"antithesis_assert": {"assert_type": "always", "message": "even", "hit": 
 echo "zoobreak: unreachable lost"
 exec sleep 1000`})
 	const never = "2 of 3 assertions never held, so what they describe was not tested:\n" +
-		"  reachable \"drained\": never reached\n  sometimes \"retried\": false in 10 reports\n" // each client in each run
+		"  reachable \"drained\": never reached\n  sometimes \"retried\": false in 12 reports\n" // each client in each run
 	whole := zoobreak("hunt", "--clients", "2", "--seeds", "1..4", "--", "sh", "good.sh")
 	require.Equal(t, 0, whole.code, whole.out)
 	assert.Contains(t, whole.out, never)

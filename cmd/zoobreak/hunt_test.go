@@ -74,7 +74,7 @@ func TestHuntAsJSON(t *testing.T) {
 	summary := all[20]
 	require.Equal(t, "summary", summary["type"])
 	delete(summary, "measured")
-	require.ElementsMatch(t, append([]string{"runs_by_purpose"}, summaryFields...), summary.fields())
+	require.ElementsMatch(t, append([]string{"runs_by_purpose", "pattern_faults"}, summaryFields...), summary.fields())
 	require.EqualValues(t, 20, summary["runs"])
 	require.EqualValues(t, 0, summary["findings"])
 	require.Contains(t, contents(t, dir, "zoobreak-out", "index.html"), "nothing found in 20 runs")

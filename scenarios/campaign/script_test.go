@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
@@ -196,6 +197,7 @@ func (w *scriptedWorkers) answer(o lab.Order) (x trial.Result, err error) {
 	}
 	if err == nil {
 		x.Outcome, x.Observed.Complete = w.outcomeOf(o, p), true
+		x.Observed.Classes = []caveats.Summary{{Name: "getData:/a"}}
 	}
 	return x, err
 }

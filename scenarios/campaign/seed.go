@@ -73,7 +73,7 @@ func (x *plannedSeed) judgeAll() (runs []judgedRun, decidedAfter int) {
 		}
 		runs = append(runs, run)
 		if t.IsFirst() && decidedAfter == 0 {
-			slices.Reverse(runs)
+			runs = withFirstAhead(runs)
 		}
 		if x.config.decides(run, t.IsFirst()) {
 			decidedAfter = cmp.Or(decidedAfter, len(runs))
@@ -84,6 +84,15 @@ func (x *plannedSeed) judgeAll() (runs []judgedRun, decidedAfter int) {
 		x.planner.Learn(t, observed)
 	}
 	return runs, decidedAfter
+}
+
+// withFirstAhead orders a first run and the simple run before it, if there was one. If neither has a verdict, the first says why.
+func withFirstAhead(runs []judgedRun) []judgedRun {
+	slices.Reverse(runs)
+	if len(runs) > 1 && runs[0].untested() != nil && runs[1].untested() != nil {
+		return runs[:1]
+	}
+	return runs
 }
 
 // plannedSeed is a seed whose runs are under way.

@@ -60,8 +60,11 @@ func simpleExpiry(_ *Draft, c fault.Clause) (fault.Clause, bool) {
 
 func simpleCut(d *Draft, timed fault.Clause) (fault.Clause, bool) {
 	c := d.drawer().caveat(fault.Cut, fault.OnHolding, 1)
-	return d.atHolderOr(c, timed), true
+	return d.atHolderOr(c, timed), d.maySendRequests()
 }
+
+// maySendRequests is false for programs that were seen not to use ZooKeeper.
+func (s *System) maySendRequests() bool { return s.Seen == nil || len(s.Seen.Classes) > 0 }
 
 func simplePause(d *Draft, timed fault.Clause) (fault.Clause, bool) {
 	c := d.drawer().caveat(fault.Pause, fault.OnAcquire, 1)
@@ -94,7 +97,7 @@ func simpleLostReply(d *Draft, timed fault.Clause) (fault.Clause, bool) {
 	} else if all := d.writtenAfter(0); len(all) > 0 && !d.sparesSetUp() {
 		c.At, c.Request = 0, all[len(all)-1]
 	}
-	return c, true
+	return c, d.maySendRequests()
 }
 
 // writtenAfter returns the selectors of the classes that had a write after a time, in the observing run.
