@@ -152,7 +152,7 @@ func TestEachLawTellsWrongVerdictsFromRightOnes(t *testing.T) {
 		"a doubted overlap":    {done: TwoHolders, passed: true, output: "warning: ME-belief", broken: safetyFails},
 		"a strict doubt":       {done: Assertion, passed: true, strict: 1, output: "warning: the total is wrong", broken: strictNeedsProof},
 		"a proof that is none": {done: Assertion, passed: true, strict: 1, output: "Excused: test-failed", broken: strictNeedsProof},
-		"a silence":            {done: LoopEnds, passed: true, strict: 2, output: "Excused: 3 failed calls", broken: noSilence},
+		"a silence":            {done: NeverReturns, passed: true, strict: 2, output: "Excused: 3 failed calls", broken: noSilence},
 		"an excused stall":     {done: Ghost, passed: true, strict: 2, output: "Excused: 1 violation of view-converges"},
 		"one silent run":       {done: FallsSilent, passed: true, strict: 2},
 	} {
