@@ -77,7 +77,8 @@ func nestsOf(x *held.Index) (all []nest) {
 		if n.depth == 0 && len(n.steps) > 2 {
 			all = append(all, n)
 		}
-		if open[c] = n; n.depth <= 0 {
+		open[c] = n
+		if n.depth <= 0 {
 			delete(open, c)
 		}
 	}

@@ -166,7 +166,8 @@ func (p *Planner) Learn(t Try, o patterns.Observation) {
 // Following returns the tries that a run of a seed leads to. Some may turn out to have no plan.
 func Following(t Try, o patterns.Observation) (all []Try) {
 	if t.Pattern == patterns.Stops {
-		if t.Aim = t.Aim.Deeper(t.Seed, o); t.Aim != nil {
+		t.Aim = t.Aim.Deeper(t.Seed, o)
+		if t.Aim != nil {
 			all = append(all, t)
 		}
 		return all

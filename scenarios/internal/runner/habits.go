@@ -60,7 +60,8 @@ func (w *world) awaitReturnOfHabits(load *steadyWrites, times habits.Times) (hab
 	outage := max(0, w.plan.Duration-w.scenario.Backoff) // the time to converge has the rest
 	least := properties.Patience(&recorded.Wait{Converge: w.convergeTime(false)}, outage)
 	for {
-		if times.Patience = least; len(w.log.Ops)-ops < cheapOps {
+		times.Patience = least
+		if len(w.log.Ops)-ops < cheapOps {
 			times.Patience = max(least, longBackoff)
 		}
 		if !w.traffic().Pending(w.plan.Habits.For, times) {
