@@ -17,7 +17,7 @@ func (h *hunt) searchesOn(f Found) bool {
 	return h.KeepGoing || !h.unexpected(f) || isKnown || isPassedLimitation
 }
 
-// finishNew triages the findings that the hunt would otherwise leave behind. The time of the search stands still meanwhile.
+// finishNew triages the findings that the hunt would otherwise leave behind. That does not count towards its time limit.
 func (h *hunt) finishNew() error {
 	for i, seen := range h.seen {
 		if _, done := h.finished(seen); done || !h.searchesOn(seen) {

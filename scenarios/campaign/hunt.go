@@ -20,7 +20,7 @@ import (
 )
 
 // Hunt runs plans until its seeds or its time are used up. It stops at the first finding, unless that is a known defect of a
-// library or it is told to keep going, and always at a finding that stalls virtual time.
+// library or it is told to keep going, and always at a run that is stuck or whose worker hangs.
 // It shrinks and confirms each distinct finding before it goes on, and returns them with the most informative first. When ctx ends,
 // it finishes the runs that are under way, and reports each finding with its best plan so far.
 func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {

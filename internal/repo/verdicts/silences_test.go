@@ -45,7 +45,8 @@ func (f *frontEnd) raiseToLevel2(t *rapid.T, p *program) {
 	if p.Work == Admitted { // any property would keep the coordinator running
 		p.Condition, p.Invariant, p.AcceptsInvariant, p.Chore = false, false, false, NoChore
 	}
-	if p.Stays = pick(t, "stays", true, true, true, false) || p.Work == Admitted; !p.Stays {
+	p.Stays = pick(t, "stays", true, true, true, false) || p.Work == Admitted
+	if !p.Stays {
 		return
 	}
 	p.GivesUp = Never

@@ -64,7 +64,8 @@ func run(p program, fault bool, quitters int) *history.Log {
 		}
 		for client := 1; client <= 2; client++ {
 			t := turn{log: log, client: client, second: second, faulty: fault && second >= faultAt}
-			if t.stopped = t.faulty && client <= quitters; second == 0 {
+			t.stopped = t.faulty && client <= quitters
+			if second == 0 {
 				t.fact(history.Fact{Kind: history.Dialed, Client: client, Guest: &history.Guest{}})
 				t.request(history.Handshake, "")
 			}

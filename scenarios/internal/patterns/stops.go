@@ -13,14 +13,14 @@ import (
 
 // The mistakes that survive a review need a fault at one rare step, and often a second one on the path that the first has
 // opened. A seed therefore has several runs of this pattern. The first aims by the steps of the root's observing runs. Each later
-// one repeats the run before it up to one of its steps, and so hits exactly that request, however rare it is.
+// one of a chain repeats the run before it up to one of its steps, and so hits exactly that request, however rare it is.
 
 // Stops names the pattern whose runs continue each other.
 const Stops = "stops"
 
 var stops = thoroughPattern(Stops,
 	"Clients are [stopped at steps](#stopping-a-client-at-a-step), while sessions end and processes restart. "+
-		"Each further run of a seed continues from a step of the one before.",
+		"Most further runs continue from a step of the one before.",
 	always, stopAtSteps, needsEnsembleClients)
 
 const (

@@ -176,7 +176,8 @@ func (c *puppet) hold(node string) error {
 	}
 	if stat.EphemeralOwner == c.conn.SessionID() && !slices.Contains(c.spent, node) {
 		c.p.AcquiredAs(line, stat.Czxid, stat.EphemeralOwner)
-		if c.turns++; c.silence == verdicts.Starves && c.turns > 2 {
+		c.turns++
+		if c.silence == verdicts.Starves && c.turns > 2 {
 			c.kept = node
 			c.fallSilent()
 			return nil
