@@ -154,7 +154,7 @@ func (h *hunt) take(j job, r seedResult) (enough bool, _ error) {
 		return false, err
 	}
 	r.judgedRun = h.withoutSharing(j, r.judgedRun)
-	x, alone := recordOfSeed(j, r), r.Outcome
+	x, alone := recordOfSeed(j, r), r.outcomeAs(j.seed)
 	alone.Exact, alone.Tier = of.Exact, of.Tier
 	if r.Repeat != nil && h.summary.shared[r.Repeat.Name] {
 		r = r.Repeat.Without

@@ -3,6 +3,7 @@ package campaign
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -103,6 +104,7 @@ func TestTheFailureOfAnObservingRunIsRunAndCountedOnce(t *testing.T) {
 	require.Equal(t, map[string]int{"fail": 1, "pass": 11}, p.Verdicts)
 	require.Equal(t, map[string]int{bug.finding().Signature: 1}, p.Failing)
 	require.Zero(t, p.lostEntries())
+	require.Equal(t, strings.Fields("1 2 3 4 5 6 7 8 9 10 11 12"), p.listed, "each seed is listed once, under its own name")
 }
 
 func TestAnObservingRunThatFailsOnlyInALaterRepetitionFailsTheHunt(t *testing.T) {

@@ -242,6 +242,7 @@ type played struct {
 	Summary
 	found, seen []Found
 	seeds       []uint64 // that have a result
+	listed      []string // the seeds that their outcomes name
 	err         error
 	workers     *scriptedWorkers
 	byPurpose   map[string]int
@@ -259,6 +260,7 @@ func (s script) play(m mishap, at int) (p played) {
 	c.Extra, c.Confirm, c.Shrink = 2, 2, 3
 	c.Listen.Seen = func(f Found) { p.seen = append(p.seen, f) }
 	c.Listen.Record = func(x Run) { p.seeds = append(p.seeds, x.Seed.Root) }
+	c.Listen.Run = func(o *outcome.Outcome) { p.listed = append(p.listed, o.Seed) }
 	runner := lab.New(p.workers).Runner(p.workers.ctx)
 	p.Summary, p.found, p.err = newHunt(c, runner).run()
 	p.byPurpose = runner.Activity().ByPurpose

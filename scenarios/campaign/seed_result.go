@@ -49,6 +49,17 @@ type seedResult struct {
 	Repeat *repeat[seedResult] `json:"repeat,omitempty"`
 }
 
+// outcomeAs returns the outcome under the name of the seed that it stands for. A run that all seeds of a root share is named after
+// the first of them, so a list of outcomes would repeat that seed and lack the others.
+func (r seedResult) outcomeAs(seed scenarios.Seed) *outcome.Outcome {
+	if r.Repeat == nil {
+		return r.Outcome
+	}
+	named := *r.Outcome
+	named.Seed = seed.String()
+	return &named
+}
+
 // decides reports whether a seed needs no run after this one.
 func (c *Config) decides(run judgedRun, isFirst bool) bool {
 	if o := run.Outcome; isFirst && (o.Setup != nil || o.Verdict == outcome.Unknown) {
