@@ -103,10 +103,13 @@ GO_SUITE = .
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
+# The packages and flags that make arm64 tests with, such as ARM64='./internal/host/trap -run Threads'.
+ARM64 = ./internal/host/...
+
 # Flags for make verdicts, such as VERDICTS='-run TierB -programs 7,20..29 -show'.
 VERDICTS =
 
-.PHONY: verdicts changed bin/zoobreak last-release dist java example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: arm64 arm64-vet verdicts changed bin/zoobreak last-release dist java example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -124,6 +127,7 @@ help:
 	@echo '  make determinism         compare the digests of all deterministic scenarios across processes and with a race build'
 	@echo '  make determinism-tier-b  compare the digests of the scenario lock across processes, in tier B'
 	@echo '  make compat              check the API, flags and stored files of each release; type-check for other platforms'
+	@echo '  make arm64-vet           build the command for linux/arm64, and vet the packages that have files for it'
 	@echo '  make examples            lint and test these modules in examples/: $(EXAMPLES)'
 	@echo '  make etcd                lint examples/etcd and run a few seeds, in tier B'
 	@echo '  make python-checks       run flake8 and mypy on the Python files'
@@ -136,6 +140,7 @@ help:
 	@echo '  make last-release        compare the verdicts and the CPU time of correct tests with $(LAST_RELEASE); needs kazoo, Curator and Redis'
 	@echo '  make real-builds         test both libraries with Java 8 to 25, JUnit 5 and 6, Maven, Gradle, Kotlin, Spring, and Python 3.9 and 3.15'
 	@echo '  make newest              run failing and passing projects with the newest releases of all tools (NEWEST=go runs one part)'
+	@echo '  make arm64               test internal/host in an emulated arm64 machine; needs Debian, qemu-system-arm and cpio'
 	@echo '  make race-long           run all tests of the packages that use goroutines with the race detector'
 	@echo '  make fuzz                compare the checkers with a brute-force search; fuzz lost replies and crash recovery'
 	@echo '  make mutants             mutate the checkers and list the mutants that no test kills (MUTANTS=-help)'
@@ -282,6 +287,16 @@ check: bin/lint
 compat:
 	$(QUICK) $(COUNT_SKIPS) go test -json -timeout=120m ./internal/repo/pins
 	MAVEN_TESTS=$(E2E_TESTS) $(QUICK) $(COUNT_SKIPS) go test -C internal/repo/compat -json -count=1 -timeout=30m .
+
+# make compat type-checks all the rest, but neither assembles nor links.
+arm64-vet:
+	GOARCH=arm64 $(QUICK) go build -o /dev/null ./cmd/zoobreak
+	GOARCH=arm64 $(QUICK) go vet $(addprefix ./,$(sort $(dir $(shell git ls-files '*_arm64.*' '*_arm64_test.go' ':!*/testdata/*'))))
+
+# Each package gets a machine of its own. Emulation is slow, so CI leaves it out.
+arm64:
+	scripts/arm64/build.sh
+	$(QUICK) $(COUNT_SKIPS) env GOARCH=arm64 go test -json -exec=$(CURDIR)/scripts/arm64/run.sh -timeout=60m $(ARM64)
 
 go-suite:
 	mkdir -p bin
