@@ -77,14 +77,22 @@ func (t *Traffic) stopped(habits []Habit, times Times) []state {
 }
 
 // Weakened returns a warning about each lost watch, and each habit that fewer processes have than without faults.
+// Processes that have ended get one warning, and not one for each of their habits.
 func Weakened(log *history.Log, habits []Habit, roles Roles) (all []history.Warning) {
 	end := EndOfWait(log)
 	if end == nil {
 		return nil
 	}
 	t := Observe(log, roles, end.At)
-	for _, s := range t.statesOf(habits, timesOf(end)) {
-		if s.isGone() || s.processes >= s.Processes {
+	states, ended := t.statesOf(habits, timesOf(end)), 0
+	for _, s := range states {
+		if s.Kind == Alive && !s.isGone() {
+			ended += max(0, s.Processes-s.processes)
+		}
+	}
+	for _, s := range states {
+		lacking := s.Processes - s.processes
+		if s.isGone() || lacking <= 0 || s.Kind != Alive && lacking <= ended {
 			continue
 		}
 		all = append(all, history.Warning{
