@@ -40,10 +40,11 @@ func HealthOf(x *held.Index) Health {
 	return Health{trouble.gaps(period{0, end.At})}
 }
 
-// Around returns when the healthy time began that includes all of a period, if there is one.
+// Around returns when the healthy time began that includes all of a period, if there is one. The instant at which a fault begins is
+// not healthy, because a fault that aims at a request fails it at once.
 func (h Health) Around(from, to clock.Instant) (since clock.Instant, found bool) {
 	for _, p := range h.periods {
-		if p.from <= from && to <= p.to {
+		if p.from <= from && to < p.to {
 			return p.from, true
 		}
 	}
