@@ -39,6 +39,10 @@ type Entry struct {
 	Warning string  `json:"warning,omitempty"` // the kind of the warning that quotes it
 	// AfterStop says that it may follow from the early stop of another client, which only a control run can show.
 	AfterStop bool `json:"after_stop,omitempty"`
+	// Error is set with AfterStop if a program has failed, so that the excuse can quote it.
+	Error string `json:"error,omitempty"`
+	// Sent counts the requests of a program that has returned at an error, for a comparison with a run without faults.
+	Sent int `json:"sent,omitempty"`
 }
 
 // Balance sums up the ledgers of a hunt. Entries = Reported + Accepted + Excused, unless zoobreak has lost one.

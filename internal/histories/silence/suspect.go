@@ -19,6 +19,7 @@ type Suspect struct {
 	Kind     recorded.RuleKind
 	Process  int    // as in history.Op.Client; 0 if it is not known
 	Innocent string // that reason; it follows "may only follow from"
+	Sent     int    // of a program that has returned: as in Finish
 }
 
 // Suspects returns those of a run that has reached its end, one for each signature.
@@ -50,8 +51,10 @@ func newSuspect(rule, shape string, process int, evidence ...uint64) Suspect {
 	rules := slices.Concat(programs.Rules(), properties.Rules())
 	r := rules[slices.IndexFunc(rules, func(r checkers.Rule) bool { return r.ID == rule })]
 	f := outcome.Finding{
-		Checker: r.Checker, Rule: rule, Class: outcome.Bug, Signature: rule + ": " + shape, Quote: r.Quote,
+		Checker: r.Checker, Rule: rule, Class: outcome.Bug, Signature: signatureOf(rule, shape), Quote: r.Quote,
 		Evidence: slices.Compact(slices.Sorted(slices.Values(evidence))),
 	}
 	return Suspect{Finding: f, Kind: recorded.Progress, Process: process}
 }
+
+func signatureOf(rule, shape string) string { return rule + ": " + shape }

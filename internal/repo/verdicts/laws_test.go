@@ -21,7 +21,7 @@ var traces = map[Kind]trace{
 	Crash:      {`the books do not balance`, failureRules},
 	Mistake:    {`nil map|KeyError|NullPointerException`, failureRules},
 	Declared:   {`the receipt is wrong`, failureRules},
-	Thread:     {`the audit has failed`, failureRules},
+	Thread:     {`the audit has failed`, failureRules + `|background-crash`},
 	Task:       {`the refresh has died`, `background-crash`},
 	Abort:      {`signal 6|exit code 134|before the test has ended`, failureRules},
 	Invariant:  {`the forbidden node exists`, `always|allowed`},

@@ -32,6 +32,7 @@ type entry struct {
 	level     warnings.Level // of its warning, as in history.Warning
 	afterStop bool           // see recorded.Entry
 	innocent  string         // what a correct program may have done, if it is only a suspect
+	sent      int            // of such a suspect: see recorded.Entry
 
 	decision
 	excuse recorded.Excused

@@ -26,10 +26,13 @@ func (l ledger) fails(w history.Warning) bool { return warnings.Fails(w, l.stric
 func (l ledger) enter(e *entry, seed string) {
 	line := recorded.Entry{
 		Rule: e.Rule, Kind: e.kind, Checker: e.Checker, Signature: e.Signature, Process: e.process, At: e.at,
-		Count: max(e.excuse.Count, 1), Ruling: e.ruling, Excuse: e.excuse, AfterStop: e.afterStop,
+		Count: max(e.excuse.Count, 1), Ruling: e.ruling, Excuse: e.excuse, AfterStop: e.afterStop, Sent: e.sent,
 	}
 	if line.Excuse.Name != "" {
 		line.Excuse.Seed = seed
+	}
+	if e.afterStop {
+		line.Error = stoppedEarly.excuseOf(e).Error
 	}
 	switch {
 	case e.ruling != recorded.Doubted:

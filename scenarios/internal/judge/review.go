@@ -42,7 +42,7 @@ var reviews = []review{
 
 // Review rules again on the findings and the doubts of a run, with the evidence of its control runs.
 func Review(out *outcome.Outcome, c Controls) {
-	c.excuseEarlyStops(out)
+	stoppedEarly.takeBack(out, c.lacksStopped)
 	for _, row := range reviews {
 		if row.clears != nil {
 			out.Reinstate(func(d outcome.Doubt) bool { return row.clears(c, d) })

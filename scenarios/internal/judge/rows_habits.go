@@ -36,26 +36,12 @@ func StoppedHabits(out *outcome.Outcome) (signatures []string) {
 }
 
 func reportsHabit(e recorded.Entry) bool {
-	return e.Rule == habits.Rule && (e.Ruling == recorded.Stands || e.Ruling == recorded.Doubted)
+	return e.Rule == habits.Rule && isOpen(e)
 }
 
 // KeepHabits takes back the reports about habits, except those with one of the signatures. The others do not last until the same
 // instant without faults either.
 func KeepHabits(out *outcome.Outcome, signatures []string) {
-	endsAnyway, changed := row{name: "habit-ends-anyway", when: "by work that does not last without faults either"}, false
-	for i, e := range out.Ledger {
-		if !reportsHabit(e) || slices.Contains(signatures, e.Signature) {
-			continue
-		}
-		out.Warnings = slices.DeleteFunc(out.Warnings, func(w history.Warning) bool { return Quotes(w, e) })
-		for k := range out.Checks {
-			withdraw(&out.Checks[k], func(f outcome.Finding) bool { return f.Signature == e.Signature })
-		}
-		e.Ruling, e.Warning, e.Excuse = recorded.Harmless, "", endsAnyway.excuseOf(&entry{Finding: outcome.Finding{Rule: e.Rule}})
-		e.Excuse.Seed = out.Seed
-		out.Ledger[i], changed = e, true
-	}
-	if changed && out.Verdict == outcome.Fail {
-		out.Settle(0)
-	}
+	endsAnyway := row{name: "habit-ends-anyway", when: "by work that does not last without faults either"}
+	endsAnyway.takeBack(out, func(e recorded.Entry) bool { return reportsHabit(e) && !slices.Contains(signatures, e.Signature) })
 }

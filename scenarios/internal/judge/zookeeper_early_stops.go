@@ -93,10 +93,6 @@ func FollowsEarlyStop(out *outcome.Outcome) bool {
 	return slices.ContainsFunc(out.Ledger, func(e recorded.Entry) bool { return e.AfterStop && isOpen(e) })
 }
 
-func isOpen(e recorded.Entry) bool {
-	return e.Ruling == recorded.Stands || e.Ruling == recorded.Doubted
-}
-
 // lacksStopped reports whether the control runs show that an entry follows from an early stop.
 func (c Controls) lacksStopped(e recorded.Entry) bool {
 	if !e.AfterStop || !isOpen(e) {
@@ -109,45 +105,4 @@ func (c Controls) lacksStopped(e recorded.Entry) bool {
 		return false
 	}
 	return !slices.ContainsFunc(c.AllRunning.Ledger, func(other recorded.Entry) bool { return other.Rule == e.Rule && isOpen(other) })
-}
-
-// excuseEarlyStops excuses those entries, and removes the findings and warnings that no other entry has.
-func (c Controls) excuseEarlyStops(out *outcome.Outcome) {
-	var excused []recorded.Entry
-	for i, e := range out.Ledger {
-		if !c.lacksStopped(e) {
-			continue
-		}
-		excused = append(excused, e)
-		e.Ruling, e.Warning, e.Excuse = recorded.Harmless, "", stoppedEarly.excuseOf(&entry{Finding: outcome.Finding{Rule: e.Rule}})
-		e.Excuse.Seed = out.Seed
-		out.Ledger[i] = e
-	}
-	if len(excused) == 0 {
-		return
-	}
-	isGone := func(shows func(recorded.Entry) bool) bool {
-		return slices.ContainsFunc(excused, shows) && !slices.ContainsFunc(out.Ledger, shows)
-	}
-	out.Warnings = slices.DeleteFunc(out.Warnings, func(w history.Warning) bool {
-		return isGone(func(e recorded.Entry) bool { return Quotes(w, e) })
-	})
-	for i := range out.Checks {
-		withdraw(&out.Checks[i], func(f outcome.Finding) bool {
-			return isGone(func(e recorded.Entry) bool { return e.Ruling == recorded.Stands && e.Signature == f.Signature })
-		})
-	}
-	if out.Recipes != nil {
-		out.Recipes.Excused = recorded.ListOf(Excuses(out.Ledger...))
-	}
-	if out.Verdict == outcome.Fail {
-		out.Settle(0)
-	}
-}
-
-func withdraw(c *outcome.Check, isExcused func(outcome.Finding) bool) {
-	if slices.ContainsFunc(c.Findings, isExcused) {
-		c.Findings, c.Examined = slices.DeleteFunc(c.Findings, isExcused), max(c.Examined, 1)
-		c.Settle()
-	}
 }

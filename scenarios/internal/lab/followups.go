@@ -28,6 +28,7 @@ func init() { // they call Run, which reads the list
 		{trial.Controls, controlPanics},
 		{trial.Controls, controlStops},
 		{trial.Controls, controlHabits},
+		{trial.Controls, controlReturns},
 		{trial.Controls, controlStalls},
 		{trial.Audits, auditReuse},
 		{trial.Audits, auditSaved},

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/histories/silence"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
@@ -19,6 +20,8 @@ type Observation struct {
 	Deadlines  bool         `json:"deadlines,omitempty"`  // it states how long something may take
 	Holders    bool         `json:"holders,omitempty"`    // a program has declared a lock or leadership
 	Exits      []clock.Span `json:"exits,omitempty"`      // when programs ended by themselves
+	// Finishes are the exits that have left a view or a registration declared.
+	Finishes []silence.Finish `json:"finishes,omitempty"`
 	// LongestLimit is that of the deadlines which hold during faults, or 0.
 	LongestLimit clock.Span `json:"longest_limit,omitempty"`
 

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/histories/silence"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/scenarios/internal/aim"
@@ -63,6 +64,7 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 		return o
 	}
 	w.observeHabits(log, &o)
+	o.Finishes = silence.Finishes(log)
 	for i := range log.Facts {
 		if f := &log.Facts[i]; f.Kind == history.Returned {
 			o.Exits = append(o.Exits, clock.Span(f.At.Sub(w.sim.ArmedAt())))
