@@ -22,7 +22,7 @@ func (m *moment) owed(q *workQueue) (owed []*item, progress clock.Instant) {
 		case len(it.puts) == 0 || it.puts[0].At > m.horizon():
 		case len(it.processed) > 0:
 			progress = max(progress, it.processed[0].At)
-		case it.acknowledged != nil:
+		case it.acknowledged != nil && it.acknowledged.At <= m.now: // a reply may come after the programs were told to stop
 			owed, progress = append(owed, it), max(progress, it.acknowledged.At)
 		}
 	}
