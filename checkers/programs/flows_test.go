@@ -112,7 +112,7 @@ func TestItemProcessed(t *testing.T) {
 	backlog := begin().flow("1 puts x, 1 puts y").heal()
 	backlog.at(time.Minute).flow("2 processed x").awaitFlows().finds(t)
 	begin().flow("1 puts x, 2 deletes x").heal().awaitFlows().flow("2 processed x").finds(t)
-	begin().flow("2 watches, 1 enqueuing x").heal().awaitFlows().at(time.Hour).flow("1 enqueued x").finds(t)
+	begin().flow("2 watches, 1 enqueuing x").heal().awaitFlows().at(time.Hour).flow("1 enqueued x").excuses(t)
 }
 
 func TestItemEnqueued(t *testing.T) {
