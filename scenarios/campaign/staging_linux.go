@@ -5,11 +5,13 @@ package campaign
 import (
 	"syscall"
 	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 // exchange swaps two directories, in one step on the file systems that can.
 func exchange(staged, dir string) error {
-	const renameat2, renameExchange = 316, 2
+	const renameExchange = 2
 	cwd := -100
 	from, err := syscall.BytePtrFromString(staged)
 	if err != nil {
@@ -19,7 +21,7 @@ func exchange(staged, dir string) error {
 	if err != nil {
 		return err
 	}
-	_, _, errno := syscall.Syscall6(renameat2, uintptr(cwd), uintptr(unsafe.Pointer(from)), uintptr(cwd), uintptr(unsafe.Pointer(to)), renameExchange, 0)
+	_, _, errno := syscall.Syscall6(abi.SysRenameat2, uintptr(cwd), uintptr(unsafe.Pointer(from)), uintptr(cwd), uintptr(unsafe.Pointer(to)), renameExchange, 0)
 	if errno != 0 {
 		return exchangeInSteps(staged, dir)
 	}

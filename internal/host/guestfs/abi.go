@@ -7,35 +7,9 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 )
-
-// movedFlags are the flags of open whose values depend on the architecture.
-var movedFlags = [...]struct{ native, portable int }{
-	{syscall.O_DIRECT, fs.Direct}, {syscall.O_DIRECTORY, fs.Directory}, {syscall.O_NOFOLLOW, fs.NoFollow},
-}
-
-const movedBits = 0x3c000 // where any architecture has them, and O_LARGEFILE
-
-func portableFlags(native int) int {
-	flags := native &^ movedBits
-	for _, f := range movedFlags {
-		if native&f.native != 0 {
-			flags |= f.portable
-		}
-	}
-	return flags
-}
-
-func nativeFlags(portable int) int {
-	flags := portable &^ movedBits
-	for _, f := range movedFlags {
-		if portable&f.portable != 0 {
-			flags |= f.native
-		}
-	}
-	return flags
-}
 
 // putStat encodes a Stat. Every file belongs to the user who runs the test.
 func putStat(to *syscall.Stat_t, st fs.Stat) {
@@ -43,12 +17,9 @@ func putStat(to *syscall.Stat_t, st fs.Stat) {
 		Dev: st.Device, Ino: st.Inode, Mode: st.Mode, Uid: uint32(syscall.Geteuid()), Gid: uint32(syscall.Getegid()),
 		Size: int64(st.Size), Blocks: int64(st.Blocks), Atim: timespec(st.Accessed), Mtim: timespec(st.Modified), Ctim: timespec(st.Changed),
 	}
-	assign(&to.Nlink, st.Links)
-	assign(&to.Blksize, st.BlockSize)
+	abi.Assign(&to.Nlink, st.Links)
+	abi.Assign(&to.Blksize, st.BlockSize)
 }
-
-// assign sets a field whose width depends on the architecture.
-func assign[T int32 | int64 | uint32 | uint64](field *T, n int) { *field = T(n) }
 
 func timespec(t time.Time) syscall.Timespec {
 	return syscall.Timespec{Sec: t.Unix(), Nsec: int64(t.Nanosecond())}

@@ -7,7 +7,7 @@
 //
 // Does not own: files (internal/host/machine/fs), or how system calls are intercepted (sim/exact).
 //
-// May import: clock, internal/host/machine/fs, internal/host/machine/memfile, internal/lib/rng.
+// May import: internal/host/abi, clock, internal/host/machine/fs, internal/host/machine/memfile, internal/lib/rng.
 //
 // Start reading at: Session.Syscall.
 package guestfs

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 )
 
@@ -116,7 +117,7 @@ func (s *Session) pathCall(c Call, spec pathSpec) (r int, errno syscall.Errno, h
 func (s *Session) nameCall(c Call, l, second location) (int, syscall.Errno) {
 	switch m := l.mount; c.Trap() {
 	case syscall.SYS_OPENAT:
-		f, errno := m.Open(l.dir, l.path, portableFlags(c.Int(2)), uint32(c.Int(3))&^umask)
+		f, errno := m.Open(l.dir, l.path, abi.PortableFlags(c.Int(2)), uint32(c.Int(3))&^umask)
 		if errno != 0 {
 			return 0, errno
 		}

@@ -7,6 +7,7 @@ import (
 	"syscall"
 	"unsafe"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 )
 
@@ -179,9 +180,9 @@ func (s *Session) fcntl(c Call, f *fs.File) (int, syscall.Errno) {
 	case syscall.F_GETFD, syscall.F_SETFD:
 		return 0, 0
 	case syscall.F_GETFL:
-		return nativeFlags(f.Flags()), 0
+		return abi.NativeFlags(f.Flags()), 0
 	case syscall.F_SETFL:
-		f.SetFlags(portableFlags(c.Int(2)))
+		f.SetFlags(abi.PortableFlags(c.Int(2)))
 		return 0, 0
 	case syscall.F_GETLK, syscall.F_SETLK, syscall.F_SETLKW, ofdGetLock, ofdSetLock, ofdSetLockWait:
 		return 0, s.recordLock(f, command, (*syscall.Flock_t)(c.Pointer(2)))

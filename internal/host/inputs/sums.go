@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 // Sums identifies the inputs of a run. A finding has Files, and a kept plan has Packed.
@@ -72,7 +73,8 @@ func processor() string {
 		name, value, _ := strings.Cut(line, ":")
 		fields[strings.TrimSpace(name)] = strings.TrimSpace(value)
 	}
-	return fmt.Sprintf("%s, features %08x", fields["model name"], crc32.Checksum([]byte(fields["flags"]), castagnoli))
+	model, features := abi.Processor(fields)
+	return fmt.Sprintf("%s, features %08x", model, crc32.Checksum([]byte(features), castagnoli))
 }
 
 // fingerprint is the packed form of a File. Stored plans depend on how it is computed.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/points"
 )
 
@@ -90,7 +91,7 @@ func (t *thread) pausesBusy(r result) bool {
 // followComputation keeps history.Guest.Computed up to date, because a thread can end without another call.
 func (t *thread) followComputation() {
 	switch t.Number {
-	case syscall.SYS_CLOCK_GETTIME, syscall.SYS_GETTIMEOFDAY, syscall.SYS_TIME, syscall.SYS_TIMES, syscall.SYS_GETRUSAGE,
+	case syscall.SYS_CLOCK_GETTIME, syscall.SYS_GETTIMEOFDAY, abi.SysTime, syscall.SYS_TIMES, syscall.SYS_GETRUSAGE,
 		syscall.SYS_MMAP, syscall.SYS_MUNMAP, syscall.SYS_MREMAP, syscall.SYS_MPROTECT, syscall.SYS_MADVISE, syscall.SYS_BRK,
 		syscall.SYS_FUTEX, syscall.SYS_WRITE, syscall.SYS_WRITEV: // for the interpreter lock, and to print its progress
 	default:
@@ -143,9 +144,9 @@ func (t *thread) hasWorked(r result) bool {
 		return r > 0 && !t.process.printsTo(t.int(0))
 	case syscall.SYS_READ, syscall.SYS_READV, syscall.SYS_PREAD64, syscall.SYS_PREADV, syscall.SYS_PWRITE64, syscall.SYS_PWRITEV,
 		syscall.SYS_RECVFROM, syscall.SYS_RECVMSG, syscall.SYS_SENDTO, syscall.SYS_SENDMSG, syscall.SYS_SENDFILE, syscall.SYS_SPLICE,
-		syscall.SYS_GETDENTS64, syscall.SYS_IO_SUBMIT, syscall.SYS_CLONE, syscall.SYS_FORK, syscall.SYS_VFORK:
+		syscall.SYS_GETDENTS64, syscall.SYS_IO_SUBMIT, syscall.SYS_CLONE, abi.SysFork, abi.SysVfork:
 		return r > 0 || r == native
-	case syscall.SYS_MKDIR, syscall.SYS_MKDIRAT, syscall.SYS_UNLINK, syscall.SYS_UNLINKAT, syscall.SYS_RENAME, syscall.SYS_RENAMEAT:
+	case abi.SysMkdir, syscall.SYS_MKDIRAT, abi.SysUnlink, syscall.SYS_UNLINKAT, abi.SysRename, syscall.SYS_RENAMEAT:
 		return r == 0
 	}
 	return false

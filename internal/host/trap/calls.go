@@ -7,6 +7,7 @@ import (
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"
 )
 
@@ -85,10 +86,18 @@ func (c call) unless(hasFallback func(*thread) bool) call {
 
 func fails(errno syscall.Errno) handler { return func(t *thread) result { return t.lack(errno) } }
 
-// calls is today's table. It is set by init, because its handlers refer to it.
+// calls is today's table, by the numbers of this architecture. It is set by init, because its handlers refer to it.
 var calls []call
 
-func init() { calls = callTable() }
+func init() {
+	byName := map[string]call{}
+	for _, c := range callTable() {
+		byName[c.name] = c
+	}
+	for _, name := range abi.CallNames() {
+		calls = append(calls, byName[name])
+	}
+}
 
 // policyFor returns what the real kernel does for the programs of a plan.
 func policyFor(rules *engine.Rules) child.Policy {

@@ -8,9 +8,12 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the reference page of system calls")
@@ -37,7 +40,7 @@ var sections = []struct {
 // byNote groups the names of the calls with one level of support. The notes are in the order of the table.
 func byNote(s support) (notes []string, names map[string][]string) {
 	names = map[string][]string{}
-	for _, c := range calls {
+	for _, c := range callTable() {
 		if c.name == "" || c.support != s {
 			continue
 		}
@@ -79,9 +82,18 @@ func TestReferencePageIsCurrent(t *testing.T) {
 }
 
 func TestEveryCallThatFailsSaysWhy(t *testing.T) {
-	for _, c := range calls {
+	for _, c := range callTable() {
 		if c.name != "" && (c.support == isRefused || c.support == isAbsent) {
 			require.NotEmpty(t, c.note, c.name)
 		}
 	}
+}
+
+func TestEveryCallOfTheArchitectureHasItsRow(t *testing.T) {
+	for number, name := range abi.CallNames() {
+		require.Equal(t, name, calls[number].name, number)
+	}
+	require.Equal(t, "futex", calls[syscall.SYS_FUTEX].name)
+	require.Equal(t, "memfd_create", calls[abi.SysMemfdCreate].name)
+	require.Equal(t, "close_range", calls[436].name)
 }

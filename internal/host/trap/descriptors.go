@@ -8,6 +8,8 @@ import (
 	"math"
 	"slices"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 // file is anything that a simulated descriptor can refer to. No method waits: read and write fail with EAGAIN instead.
@@ -246,7 +248,7 @@ func (t *thread) fcntl() result {
 		return result(d.flags)
 	case command == syscall.F_SETFL:
 		if d.flags = d.flags&^settable | t.int(2)&settable; onDisk {
-			f.SetFlags(d.flags)
+			f.SetFlags(abi.PortableFlags(d.flags))
 		}
 	case command == setPipeSize || command == getPipeSize:
 		return pipeSize

@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/machine/image"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"
@@ -59,7 +60,9 @@ func linuxStat(s fs.Stat) syscall.Stat_t {
 		return syscall.Timespec{Sec: t.Unix(), Nsec: int64(t.Nanosecond())}
 	}
 	st := statOf(s.Mode)
-	st.Dev, st.Ino, st.Nlink, st.Size, st.Blksize, st.Blocks = s.Device, s.Inode, uint64(s.Links), int64(s.Size), int64(s.BlockSize), int64(s.Blocks)
+	st.Dev, st.Ino, st.Size, st.Blocks = s.Device, s.Inode, int64(s.Size), int64(s.Blocks)
+	abi.Assign(&st.Nlink, s.Links)
+	abi.Assign(&st.Blksize, s.BlockSize)
 	st.Atim, st.Mtim, st.Ctim = timespec(s.Accessed), timespec(s.Modified), timespec(s.Changed)
 	if s.OfRoot {
 		st.Uid, st.Gid = 0, 0

@@ -19,6 +19,7 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 )
 
@@ -193,7 +194,7 @@ func signalFileGuest([]string) {
 	runtime.LockOSThread()
 	mask, start, thread := uint64(1)<<(syscall.SIGUSR1-1), time.Now(), syscall.Gettid()
 	syscall.RawSyscall6(syscall.SYS_RT_SIGPROCMASK, 0, uintptr(unsafe.Pointer(&mask)), 0, 8, 0, 0)
-	fd, _, _ := syscall.RawSyscall(syscall.SYS_SIGNALFD, ^uintptr(0), uintptr(unsafe.Pointer(&mask)), 8)
+	fd, _, _ := syscall.RawSyscall6(syscall.SYS_SIGNALFD4, ^uintptr(0), uintptr(unsafe.Pointer(&mask)), 8, 0, 0, 0)
 	time.AfterFunc(time.Second, func() { check(syscall.Tgkill(os.Getpid(), thread, syscall.SIGUSR1)) })
 	info := make([]byte, 128)
 	must(syscall.Read(int(fd), info))
@@ -204,7 +205,7 @@ func signalFileGuest([]string) {
 func probingGuest([]string) {
 	syscall.Close(0)
 	var st syscall.Stat_t
-	_, _, closed := syscall.Syscall6(syscall.SYS_NEWFSTATAT, 0, uintptr(unsafe.Pointer(new(byte))), uintptr(unsafe.Pointer(&st)), fs.AtEmptyPath, 0, 0)
+	_, _, closed := syscall.Syscall6(abi.SysFstatat, 0, uintptr(unsafe.Pointer(new(byte))), uintptr(unsafe.Pointer(&st)), fs.AtEmptyPath, 0, 0)
 	fmt.Println(closed, "|", syscall.Fstatfs(0, new(syscall.Statfs_t)))
 	_, sctp := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, syscall.IPPROTO_SCTP)
 	fmt.Println(sctp)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock/simclock"
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
 	"github.com/zoobreak/zoobreak/internal/host/machine/procfs"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
@@ -112,7 +113,9 @@ func startHost(g *Guest, p *program.Program) (*host, error) {
 	h.lastID += c.Machine.Traits.PID
 	address, _ := netip.ParseAddr(c.Machine.Host.Name())
 	h.about = procfs.Host{Name: c.HostName, Addr: address, NameServer: socket.NameServer, Key: c.Machine.Key, Boots: g.machine.Incarnation - 1}
-	h.about.ListsFlags = !c.Rules.RealUserAndPaths
+	if !c.Rules.RealUserAndPaths {
+		h.about.CPUInfo = abi.CPUInfo
+	}
 	launcher, first, err := h.startLauncher()
 	if err != nil {
 		return nil, err

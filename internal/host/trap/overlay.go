@@ -45,8 +45,12 @@ func callsFor(rules *engine.Rules) []call {
 	return o
 }
 
+// row returns a spare row for a call that this architecture lacks.
 func (o overlay) row(name string) *call {
-	return &o[slices.IndexFunc(o, func(c call) bool { return c.name == name })]
+	if i := slices.IndexFunc(o, func(c call) bool { return c.name == name }); i >= 0 {
+		return &o[i]
+	}
+	return new(call)
 }
 
 func (o overlay) leaveGapsUntrapped() {

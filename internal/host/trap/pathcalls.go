@@ -6,6 +6,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -49,7 +50,7 @@ func (t *thread) openPath(a pathArg, flags, mode int) result {
 }
 
 func (t *thread) openOnDisk(at location, flags, mode int) result {
-	f, errno := at.mount.Open(at.dir, at.path, flags, t.permissions(mode))
+	f, errno := at.mount.Open(at.dir, at.path, abi.PortableFlags(flags), t.permissions(mode))
 	if errno != 0 {
 		return fail(errno)
 	}
@@ -58,9 +59,9 @@ func (t *thread) openOnDisk(at location, flags, mode int) result {
 		opened.sdk = t.host.guest.sdkStream(at.name())
 	}
 	if f.IsFIFO() && flags&fs.PathOnly == 0 {
-		return t.openFIFO(opened, f.Flags()|closeOnExec)
+		return t.openFIFO(opened, abi.NativeFlags(f.Flags())|closeOnExec)
 	}
-	return t.process.install(&description{file: opened, flags: f.Flags()}, t.host.lowestFor(f.Real()), closeOnExec != 0)
+	return t.process.install(&description{file: opened, flags: abi.NativeFlags(f.Flags())}, t.host.lowestFor(f.Real()), closeOnExec != 0)
 }
 
 func (t *thread) permissions(mode int) uint32 { return uint32(mode & 0o7777 &^ t.process.umask) }

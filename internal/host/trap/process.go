@@ -8,6 +8,7 @@ import (
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/points"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
@@ -94,12 +95,7 @@ func (p *process) dropThreads(except *thread) {
 	})
 }
 
-func (t *thread) fork() result {
-	if t.parks() {
-		return t.block(wait{deadline: never})
-	}
-	return t.create(uint64(syscall.SIGCHLD))
-}
+func (t *thread) fork() result { return t.create(uint64(syscall.SIGCHLD)) }
 
 func (t *thread) vfork() result {
 	return t.create(syscall.CLONE_VM | syscall.CLONE_VFORK | uint64(syscall.SIGCHLD))
@@ -120,8 +116,10 @@ const maxThreads = 2000
 
 // create starts a thread or a process.
 func (t *thread) create(flags uint64) result {
-	kind, parentWord, childWord := flags&^(cloneCommon|cloneUnused), t.Args[2], t.Args[3]
+	kind, parentWord, childWord := flags&^(cloneCommon|cloneUnused), t.Args[2], t.Args[abi.CloneChildID]
 	switch {
+	case t.parks():
+		return t.block(wait{deadline: never})
 	case kind != 0 && kind != cloneThread && kind != cloneVfork:
 		return t.refuse("clone with namespaces, a pidfd or partly shared state", syscall.EINVAL)
 	case len(t.host.threads) >= maxThreads && t.host.budget == nil:

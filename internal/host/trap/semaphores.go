@@ -7,6 +7,7 @@ import (
 	"slices"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"
 	"github.com/zoobreak/zoobreak/internal/host/trap/semaphore"
 )
@@ -24,9 +25,9 @@ const maxSemaphoreSets, maxSemaphores, maxSemaphoreOperations = 32000, 32000, 50
 // semaphoreStatus is struct semid_ds.
 type semaphoreStatus struct {
 	ipcPermissions
-	operated, _, changed, _ int64
-	size                    uint64
-	_                       [2]uint64
+	abi.SemaphoreTimes
+	size uint64
+	_    [2]uint64
 }
 
 func (t *thread) semget() result {
@@ -107,7 +108,8 @@ func (t *thread) semctl(s *semaphoreSet) result {
 		h.semaphores = slices.DeleteFunc(h.semaphores, func(o *semaphoreSet) bool { return o == s })
 		return 0
 	case ipcStat:
-		return store(t, at, semaphoreStatus{ipcPermissions: t.host.user().permissionsOf(s.key, s.mode), operated: s.operated, changed: s.changed, size: uint64(len(values))})
+		times := abi.SemaphoreTimes{Operated: s.operated, Changed: s.changed}
+		return store(t, at, semaphoreStatus{ipcPermissions: t.host.user().permissionsOf(s.key, s.mode), SemaphoreTimes: times, size: uint64(len(values))})
 	case ipcSet:
 		s.mode = int(load[ipcPermissions](t, at).mode & 0o777)
 		return 0

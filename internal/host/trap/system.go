@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/machine/procfs"
 )
 
@@ -90,7 +91,7 @@ func (t *thread) getrandom() result {
 
 func (t *thread) uname() result {
 	var fields [6][65]byte
-	for i, s := range []string{"Linux", t.host.about.Name, procfs.KernelRelease, procfs.KernelVersion, "x86_64", "(none)"} {
+	for i, s := range []string{"Linux", t.host.about.Name, procfs.KernelRelease, procfs.KernelVersion, abi.Machine, "(none)"} {
 		copy(fields[i][:64], s)
 	}
 	return store(t, t.Args[0], fields)

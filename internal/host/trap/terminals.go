@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/trap/terminal"
 )
 
@@ -43,7 +44,7 @@ func isTerminalPath(name string) bool {
 // terminalAt opens a file of /dev that is about terminals. For a call that only wants its status, that has no effect.
 func (t *thread) terminalAt(name string, flags int) (file, syscall.Errno) {
 	h := t.host
-	opens := slices.Contains([]int32{syscall.SYS_OPEN, syscall.SYS_OPENAT, syscall.SYS_CREAT}, t.Number)
+	opens := slices.Contains([]int32{abi.SysOpen, syscall.SYS_OPENAT, abi.SysCreat}, t.Number)
 	switch {
 	case h.rules.NoTerminals:
 		return nil, syscall.ENOENT

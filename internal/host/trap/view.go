@@ -11,6 +11,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/view"
 )
 
@@ -31,22 +32,21 @@ func (h *host) padPath(e *executable) {
 // Types of entries in the auxiliary vector.
 const auxUID, auxEffectiveUID, auxGID, auxEffectiveGID, auxRandom, auxFileName, auxSignalStack = 11, 12, 13, 14, 25, 31, 51
 
-// minSignalStack has room for the registers of AVX-512. A program must ask before it may use those of AMX.
-const minSignalStack = 4096
+const auxEntrySize = 16
 
 // fixAuxiliaryVector is called when a new program has stopped in its first trapped call.
 func (t *thread) fixAuxiliaryVector() {
-	const entrySize, maxGap = 16, 15
+	const maxGap = 15
 	if t.host.rules.RealUserAndPaths {
 		return
 	}
 	replaced := map[uint64]uint32{
 		auxUID: t.uids[realID], auxEffectiveUID: t.uids[effectiveID], auxGID: t.gids[realID], auxEffectiveGID: t.gids[effectiveID],
-		auxSignalStack: minSignalStack,
+		auxSignalStack: abi.MinSignalStack,
 	}
-	real, values := t.ProcFile("auxv"), map[uint64]uint64{}
+	real, values := t.shownVector(), map[uint64]uint64{}
 	fixed := slices.Clone(real)
-	for entry := range slices.Chunk(fixed, entrySize) {
+	for entry := range slices.Chunk(fixed, auxEntrySize) {
 		kind := binary.LittleEndian.Uint64(entry)
 		values[kind] = binary.LittleEndian.Uint64(entry[8:])
 		if value, ok := replaced[kind]; ok {
@@ -61,6 +61,16 @@ func (t *thread) fixAuxiliaryVector() {
 		t.Write(from+uint64(at), fixed)
 	}
 	t.fixFileName(values[auxFileName])
+}
+
+// shownVector returns the auxiliary vector as it is on the stack. The kernel's copy also has the features that are hidden.
+func (t *thread) shownVector() []byte {
+	vector := t.ProcFile("auxv")
+	for entry := range slices.Chunk(vector, auxEntrySize) {
+		kind, value := binary.LittleEndian.Uint64(entry), binary.LittleEndian.Uint64(entry[8:])
+		binary.LittleEndian.PutUint64(entry[8:], abi.ShownFeatures(kind, value))
+	}
+	return vector
 }
 
 // fixFileName replaces the path that the kernel was given, if that is a padded one or one in the cache of images.

@@ -6,6 +6,8 @@ import (
 	"os"
 	"syscall"
 	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 // childEnv makes a test binary the child. A seccomp filter cannot be removed, so the test's own process must not try one.
@@ -34,7 +36,7 @@ func init() {
 // installListener installs a filter that allows every call.
 func installListener() syscall.Errno {
 	const (
-		sysSeccomp, setModeFilter = 317, 1
+		setModeFilter             = 1
 		newListener, waitKillable = 1 << 3, 1 << 5
 		setNoNewPrivs             = 38
 		allow                     = 0x7fff0000
@@ -43,6 +45,6 @@ func installListener() syscall.Errno {
 		return errno
 	}
 	filter := syscall.SockFprog{Len: 1, Filter: &syscall.SockFilter{Code: syscall.BPF_RET, K: allow}}
-	_, _, errno := syscall.RawSyscall(sysSeccomp, setModeFilter, newListener|waitKillable, uintptr(unsafe.Pointer(&filter)))
+	_, _, errno := syscall.RawSyscall(abi.SysSeccomp, setModeFilter, newListener|waitKillable, uintptr(unsafe.Pointer(&filter)))
 	return errno
 }

@@ -5,7 +5,7 @@
 //
 // Does not own: the check that users get (trap.Available), and network namespaces (netns).
 //
-// May import: nothing of this project.
+// May import: internal/host/abi.
 //
 // Start reading at: Need.
 package realproc

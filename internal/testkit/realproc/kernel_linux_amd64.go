@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"syscall"
 	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 func askKernel() (missing string, err error) {
@@ -58,9 +60,8 @@ func asError(errno syscall.Errno) error {
 }
 
 func readMemory(pid int, address uintptr) error {
-	const sysProcessVMReadv = 310
 	local, remote := syscall.Iovec{Base: new(byte), Len: 1}, [2]uintptr{address, 1}
-	_, _, errno := syscall.Syscall6(sysProcessVMReadv, uintptr(pid), uintptr(unsafe.Pointer(&local)), 1, uintptr(unsafe.Pointer(&remote)), 1, 0)
+	_, _, errno := syscall.Syscall6(abi.SysProcessVMReadv, uintptr(pid), uintptr(unsafe.Pointer(&local)), 1, uintptr(unsafe.Pointer(&remote)), 1, 0)
 	return asError(errno)
 }
 
@@ -86,8 +87,8 @@ func fixAddresses(pid int, report childReport) error {
 }
 
 func createExecutable() error {
-	const sysMemfdCreate, closeOnExec = 319, 1
-	fd, _, errno := syscall.Syscall(sysMemfdCreate, uintptr(unsafe.Pointer(new(byte))), closeOnExec, 0)
+	const closeOnExec = 1
+	fd, _, errno := syscall.Syscall(abi.SysMemfdCreate, uintptr(unsafe.Pointer(new(byte))), closeOnExec, 0)
 	if errno != 0 {
 		return errno
 	}

@@ -9,17 +9,18 @@ import (
 	"slices"
 	"syscall"
 	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 // The numbers of seccomp(2) and seccomp_unotify(2).
 const (
-	sysSeccomp, sysStatx = 317, 332
 	setNoNewPrivileges   = 38
 	setFilter            = 1
 	newListener          = 1 << 3
 	killableOnceReceived = 1 << 5
 
-	allow, notify, archAMD64 = 0x7fff0000, 0x7fc00000, 0xc000003e
+	allow, notify = 0x7fff0000, 0x7fc00000
 
 	ioctlReceive, ioctlSend = 0xc0502100, 0xc0182101
 	flagContinue            = 1
@@ -33,8 +34,8 @@ type pathCall struct {
 }
 
 var pathCalls = []pathCall{
-	{syscall.SYS_OPEN, -1, 0, 1}, {syscall.SYS_OPENAT, 0, 1, 2},
-	{syscall.SYS_STAT, -1, 0, -1}, {syscall.SYS_NEWFSTATAT, 0, 1, -1}, {sysStatx, 0, 1, -1},
+	{abi.SysOpen, -1, 0, 1}, {syscall.SYS_OPENAT, 0, 1, 2},
+	{abi.SysStat, -1, 0, -1}, {abi.SysFstatat, 0, 1, -1}, {abi.SysStatx, 0, 1, -1},
 }
 
 // notification is struct seccomp_notif.
@@ -53,7 +54,7 @@ func (r *reads) watchChildren() {
 	filter := compileFilter()
 	program := syscall.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
 	syscall.RawSyscall6(syscall.SYS_PRCTL, setNoNewPrivileges, 1, 0, 0, 0, 0)
-	listener, _, errno := syscall.Syscall(sysSeccomp, setFilter, newListener|killableOnceReceived, uintptr(unsafe.Pointer(&program)))
+	listener, _, errno := syscall.Syscall(abi.SysSeccomp, setFilter, newListener|killableOnceReceived, uintptr(unsafe.Pointer(&program)))
 	if errno == 0 {
 		go r.listen(listener)
 	}
@@ -65,7 +66,7 @@ func compileFilter() []syscall.SockFilter {
 		numberField, archField = 0, 4
 	)
 	n := uint8(len(pathCalls))
-	filter := []syscall.SockFilter{{Code: load, K: archField}, {Code: jumpEqual, K: archAMD64, Jf: n + 1}, {Code: load, K: numberField}}
+	filter := []syscall.SockFilter{{Code: load, K: archField}, {Code: jumpEqual, K: abi.SeccompArch, Jf: n + 1}, {Code: load, K: numberField}}
 	for i, c := range pathCalls {
 		filter = append(filter, syscall.SockFilter{Code: jumpEqual, K: c.number, Jt: n - uint8(i)})
 	}
@@ -92,13 +93,13 @@ func (r *reads) listen(listener uintptr) {
 }
 
 func awaitCall(listener uintptr) bool {
-	const readable, hungUp, forever = 0x1, 0x10, ^uintptr(0)
+	const readable, hungUp = 0x1, 0x10
 	for {
 		poll := struct {
 			fd               int32
 			events, returned int16
 		}{fd: int32(listener), events: readable}
-		syscall.Syscall(syscall.SYS_POLL, uintptr(unsafe.Pointer(&poll)), 1, forever)
+		syscall.Syscall6(syscall.SYS_PPOLL, uintptr(unsafe.Pointer(&poll)), 1, 0, 0, 0, 0)
 		if poll.returned&(readable|hungUp) != 0 {
 			return poll.returned&readable != 0
 		}

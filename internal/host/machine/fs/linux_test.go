@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	installed "github.com/zoobreak/zoobreak/internal/host/machine/image"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
@@ -275,7 +276,7 @@ func (p *pair) stat() {
 		at.path = ""
 	}
 	var want syscall.Stat_t
-	_, err := at.call(syscall.SYS_NEWFSTATAT, unsafe.Pointer(&want), flags)
+	_, err := at.call(abi.SysFstatat, unsafe.Pointer(&want), flags)
 	if got, errno := p.mount.Stat(at.file, at.path, flags); p.agree(err, errno, "stat", at, flags) {
 		p.compareStat(want, got)
 	}

@@ -5,7 +5,7 @@
 //
 // Does not own: address spaces. Each front end maps the descriptor itself.
 //
-// May import: internal/host/machine/fs. It is outside the pure zone, because it makes system calls.
+// May import: internal/host/abi, internal/host/machine/fs. It is outside the pure zone, because it makes system calls.
 //
 // Start reading at: Set.Map.
 package memfile

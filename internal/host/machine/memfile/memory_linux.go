@@ -3,10 +3,10 @@
 package memfile
 
 import (
-	"runtime"
 	"syscall"
 	"unsafe"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 )
 
@@ -29,12 +29,8 @@ type realFile struct {
 // New returns an empty memory file.
 func New() (Memory, syscall.Errno) {
 	const closeOnExec = 1
-	trap := uintptr(319) // memfd_create, which package syscall lacks on amd64
-	if runtime.GOARCH == "arm64" {
-		trap = 279
-	}
 	name := []byte("zoobreak\x00")
-	fd, _, errno := syscall.RawSyscall(trap, uintptr(unsafe.Pointer(&name[0])), closeOnExec, 0)
+	fd, _, errno := syscall.RawSyscall(abi.SysMemfdCreate, uintptr(unsafe.Pointer(&name[0])), closeOnExec, 0)
 	if errno != 0 {
 		return nil, errno
 	}

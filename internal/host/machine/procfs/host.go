@@ -1,6 +1,7 @@
 package procfs
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -11,17 +12,10 @@ import (
 // tick is the unit of times in /proc: USER_HZ is 100.
 const tick = 10 * time.Millisecond
 
-// cpuFlags are x86-64-v2 and AVX, for which entrypoints look. They are fixed: a program that needs more asks the processor.
-const cpuFlags = " fpu cx8 cmov mmx fxsr sse sse2 syscall lm pni ssse3 cx16 sse4_1 sse4_2 popcnt avx lahf_lm"
+func (v View) cpuinfo() string { return cmp.Or(v.Host.CPUInfo, plainCPUInfo) }
 
-func (v View) cpuinfo() string {
-	if v.Host.ListsFlags {
-		return fmt.Sprintf(cpuinfo, cpuFlags)
-	}
-	return fmt.Sprintf(cpuinfo, "")
-}
-
-const cpuinfo = `processor	: 0
+// plainCPUInfo is the same on all architectures, so that no run of Go functions depends on the architecture through it.
+const plainCPUInfo = `processor	: 0
 vendor_id	: zoobreak
 cpu family	: 6
 model		: 1
@@ -33,7 +27,7 @@ physical id	: 0
 siblings	: 1
 core id		: 0
 cpu cores	: 1
-flags		:%s
+flags		:
 bogomips	: 4000.00
 
 `

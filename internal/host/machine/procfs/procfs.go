@@ -33,7 +33,7 @@ type Host struct {
 	Uptime     time.Duration // since the last boot
 	Key        rng.Key       // the same for every boot; the source of the machine id
 	Boots      int           // how often the host has booted before; with Key, the source of the boot id
-	ListsFlags bool          // cpuinfo has the flags of an x86-64 processor
+	CPUInfo    string        // empty: that of a processor without features
 }
 
 // Process describes the process, or the thread, whose files are at /proc/self.

@@ -8,7 +8,7 @@
 //
 // Does not own: which processor that is. The kernel chooses it, so workers and hunts need not know of each other.
 //
-// May import: nothing of this project. It is outside the pure zone, because it measures real time.
+// May import: internal/host/abi. It is outside the pure zone, because it measures real time.
 //
 // Start reading at: Pin.Measure.
 package affinity

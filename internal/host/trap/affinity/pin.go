@@ -9,6 +9,8 @@ import (
 	"syscall"
 	"time"
 	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 // mask is a set of processors. Pinning only saves time, so errors are ignored, such as those of a machine that has more.
@@ -67,9 +69,8 @@ func (p *Pin) decide(used, elapsed time.Duration) {
 }
 
 func (p *Pin) stay() {
-	const sysGetcpu = 309
 	var cpu uint32
-	_, _, errno := syscall.RawSyscall(sysGetcpu, uintptr(unsafe.Pointer(&cpu)), 0, 0)
+	_, _, errno := syscall.RawSyscall(abi.SysGetcpu, uintptr(unsafe.Pointer(&cpu)), 0, 0)
 	if allowed, ok := maskOf(0); ok && errno == 0 {
 		var here mask
 		here[cpu/64] = 1 << (cpu % 64)

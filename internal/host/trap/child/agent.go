@@ -7,36 +7,21 @@ import (
 	"fmt"
 	"syscall"
 	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
 // The agent is code of the clock page in which a thread can be held. It makes the system calls that it is asked to, and
 // touches no memory of the program. One thread of a group uses its data at a time.
 
-// agentData is the address of its agentMemory, in the scratch area.
-const agentData = scratchAddress
-
-// context is the registers of a thread that is stopped in a system call.
-type context struct {
-	general     [13]uint64
-	flags       uint64
-	number      uint64 // of the call
-	instruction uint64 // the address of the call
-}
-
-type agentMemory struct {
-	context context
-	request Call
-	buffer  [pageSize - unsafe.Sizeof(context{}) - unsafe.Sizeof(Call{})]byte // for the arguments and results of requests
-	vectors [4 * pageSize]byte                                                // what XSAVE stores
-}
-
-const agentBuffer = agentData + uint64(unsafe.Offsetof(agentMemory{}.buffer))
+const agentBuffer = arch.AgentBuffer
 
 // The answers to the call in which the agent waits.
 const leaveAgent, makeRequest = 0, 1
 
-func (g *Group) agent() *agentMemory {
-	return (*agentMemory)(unsafe.Pointer(&g.page[agentData-clockCode]))
+func (g *Group) agent() *arch.AgentMemory {
+	return (*arch.AgentMemory)(unsafe.Pointer(&g.page[scratchAddress-clockCode]))
 }
 
 // held is a thread that waits in the agent. After an error its methods do nothing.
@@ -47,16 +32,14 @@ type held struct {
 
 // hold leads the thread into the agent, whose memory then has its registers.
 func (t *Thread) hold() *held {
-	const syscallSize = 2
-	m := t.Process.group.agent()
-	*m = agentMemory{context: context{number: uint64(int64(t.Number)), instruction: t.pc - syscallSize}}
-	h := &held{t, t.divert(saveCode)}
+	*t.Process.group.agent() = arch.AgentMemory{Context: arch.ContextAt(t.stop())}
+	h := &held{t, t.lead(arch.Divert(arch.SaveCode))}
 	h.checkHeld()
 	return h
 }
 
 func (h *held) checkHeld() {
-	if h.err == nil && !h.runs(agentCode) {
+	if h.err == nil && !h.runs(arch.AgentCode) {
 		h.err = errors.New("a signal handler has run meanwhile")
 	}
 }
@@ -66,7 +49,7 @@ func (h *held) request(number int32, args ...uint64) {
 	if h.err == nil {
 		c := Call{Number: number}
 		copy(c.Args[:], args)
-		h.Process.group.agent().request = c
+		h.Process.group.agent().Request = c
 		h.err = h.Return(makeRequest)
 		h.checkHeld()
 	}
@@ -90,20 +73,21 @@ func (h *held) checkResult(number int32) {
 // ask makes a call that stores a value at agentBuffer, and returns that.
 func ask[T comparable](h *held, number int32, args ...uint64) (v T) {
 	h.call(number, args...)
-	copy(bytesOf(&v), h.Process.group.agent().buffer[:])
+	copy(bytesOf(&v), h.Process.group.agent().Buffer[:])
 	return v
 }
 
 // tell makes a call that reads a value at agentBuffer.
 func tell[T comparable](h *held, v T, number int32, args ...uint64) {
-	copy(h.Process.group.agent().buffer[:], bytesOf(&v))
+	copy(h.Process.group.agent().Buffer[:], bytesOf(&v))
 	h.call(number, args...)
 }
 
-// spawn makes a thread, or a process of the group, which is held too. Like gives its FS base, and the word that is cleared at its exit.
+// spawn makes a thread, or a process of the group, which is held too. Like gives its thread pointer, and the word that is cleared at its exit.
 func (h *held) spawn(flags uint64, like *threadState, into *Group) *held {
 	born := &Thread{Process: h.Process}
-	if h.request(syscall.SYS_CLONE, flags|syscall.CLONE_SETTLS, 0, 0, like.thread.clears, like.fs); h.err == nil {
+	args := [5]uint64{0: flags | syscall.CLONE_SETTLS, abi.CloneChildID: like.thread.clears, abi.CloneTLS: like.bases[0]}
+	if h.request(syscall.SYS_CLONE, args[:]...); h.err == nil {
 		h.respond(response{flags: flagContinue})
 	}
 	for stopped := 0; stopped < 2 && h.err == nil; stopped++ {

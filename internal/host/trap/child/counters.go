@@ -2,10 +2,7 @@
 
 package child
 
-import (
-	"bytes"
-	"slices"
-)
+import "github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 
 // Loops that spin often keep statistics: MongoDB counts each time that it takes a lock. A counter is a word of 64 bits that
 // a loop only adds a constant to. It cannot end the loop, but its value says how many laps the thread has made, which depends
@@ -19,7 +16,6 @@ type counter struct {
 
 const (
 	mostCounters = 16
-	mostPerLap   = 1 << 8
 	// roundCount is far more than a loop counts before it is examined.
 	roundCount = 1 << 36
 	// A sum below greatestCount sets no flag that a jump could depend on.
@@ -44,7 +40,7 @@ func (t *Thread) findCounters(changed []pageHash, lap func() bool) (all []counte
 		first := middle[i]
 		for j, value := range last {
 			if growth := value - middle[i][j]; growth != 0 {
-				if growth > mostPerLap || value >= greatestCount || middle[i][j] >= greatestCount {
+				if growth > arch.MostPerLap || value >= greatestCount || middle[i][j] >= greatestCount {
 					return nil
 				}
 				first[j] -= growth
@@ -58,57 +54,24 @@ func (t *Thread) findCounters(changed []pageHash, lap func() bool) (all []counte
 	return all
 }
 
-// onlyAddsTo reports whether every instruction of the lap that accesses one of the counters adds a constant to it.
+// onlyAddsTo reports whether a lap does nothing with the counters but add constants to them.
 func (s *stepper) onlyAddsTo(counters []counter, steps int) bool {
-	defer s.watch(nil)
-	for some := range slices.Chunk(counters, watchedWords) {
-		var words []uint64
-		for _, c := range some {
-			words = append(words, c.address)
-		}
-		if !s.watch(words) {
-			return false
-		}
-		var seen uint64 // a machine whose debug registers do not work sees none
-		for range steps {
-			instruction := s.now.Rip
-			if !s.advance() {
-				return false
-			}
-			if accessed := s.accessed(); accessed != 0 {
-				if seen |= accessed; !s.thread.addsConstant(instruction) {
-					return false
-				}
-			}
-		}
-		if seen != 1<<len(some)-1 {
-			return false
-		}
+	var words []uint64
+	for _, c := range counters {
+		words = append(words, c.address)
 	}
-	return true
-}
-
-// addsConstant recognizes ADDQ of a constant and INCQ, with or without LOCK, also of a thread's own variable.
-func (t *Thread) addsConstant(instruction uint64) bool {
-	const lockAndFS, wide, addByte, addWord, increment = "\xf0\x64", 0x48, 0x83, 0x81, 0xff
-	code, _ := Load[[8]byte](t, instruction)
-	b := code[:]
-	for range len(lockAndFS) {
-		if bytes.IndexByte([]byte(lockAndFS), b[0]) >= 0 {
-			b = b[1:]
-		}
-	}
-	prefix, opcode, operation := b[0], b[1], b[2]>>3&7
-	return prefix&^7 == wide && (opcode == addByte || opcode == addWord || opcode == increment) && operation == 0
+	return s.OnlyAddsTo(words, steps)
 }
 
 // skipLaps advances the counters by the number of laps that brings the first one to the next round number.
-func (t *Thread) skipLaps(counters []counter) bool {
+func (s *stepper) skipLaps(counters []counter) bool {
+	t := s.thread
 	first, ok := Load[uint64](t, counters[0].address)
 	laps := (roundCount - first%roundCount + counters[0].perLap - 1) / counters[0].perLap
 	for _, c := range counters {
 		value, _ := Load[uint64](t, c.address)
 		ok = ok && Store(t, c.address, value+laps*c.perLap)
+		s.Credit(c.address, laps*c.perLap)
 	}
 	return ok
 }

@@ -6,13 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
-// reportBit marks a system call number as the result of a detoured call. No real call has it, so the filter traps these.
-const reportBit = 1 << 29
-
-// reportSize is at least the size of code.report.
-const reportSize = 16
+// hasReturned is the Call.Number of a thread that is stopped where its call of clone, vfork or execve returns.
+const hasReturned = -1
 
 // original is code that a patch has replaced.
 type original struct {
@@ -23,6 +23,9 @@ type original struct {
 // patch writes code into the process, also where that is not writable.
 func (p *Process) patch(address uint64, code []byte) (original, error) {
 	undo := original{address, make([]byte, len(code))}
+	if len(code) == 0 {
+		return undo, nil
+	}
 	if err := p.openMemory(); err != nil {
 		return undo, err
 	}
@@ -55,14 +58,14 @@ func (o original) apply(p *Process) error {
 }
 
 // detour arranges that whoever returns from the thread's call stops again at once. No other thread may run until it is undone.
-func (t *Thread) detour() (original, error) { return t.Process.patch(t.pc, code.report[:reportSize]) }
+func (t *Thread) detour() (original, error) { return t.Process.patch(t.pc, arch.Report(t.stop())) }
 
 // reported returns the result of a detoured call, and whether the thread is stopped to report one.
-func (t *Thread) reported() (result int32, ok bool) {
-	if t.Number < 0 {
-		return t.Number, true
+func (t *Thread) reported(call arch.Stop) (result int32, ok bool) {
+	if result, ok = t.Process.group.Clock.Reported(call, t.stop()); ok {
+		t.Number = hasReturned
 	}
-	return t.Number &^ reportBit, t.Number&reportBit != 0
+	return result, ok
 }
 
 // Clone lets the thread make its call of clone, fork or vfork, with the flags that the call has or implies. It returns the new
@@ -71,12 +74,13 @@ func (t *Thread) reported() (result int32, ok bool) {
 func (t *Thread) Clone(flags uint64) (born *Thread, failed syscall.Errno, err error) {
 	var clears uint64
 	if flags&syscall.CLONE_CHILD_CLEARTID != 0 {
-		clears = t.Args[3]
+		clears = t.Args[abi.CloneChildID]
 	}
 	undo, err := t.detourClone(flags)
 	if err != nil {
 		return nil, 0, err
 	}
+	call := t.stop()
 	t.respond(response{flags: flagContinue})
 	born = &Thread{Process: t.Process}
 	for awaitsCaller := flags&syscall.CLONE_VFORK == 0; awaitsCaller || born.tid == 0; {
@@ -89,12 +93,12 @@ func (t *Thread) Clone(flags uint64) (born *Thread, failed syscall.Errno, err er
 			continue
 		}
 		t.stopAt(n)
-		if result, _ := t.reported(); result < 0 {
+		if result, _ := t.reported(call); result < 0 {
 			return nil, syscall.Errno(-result), undo.apply(t.Process)
 		}
 		awaitsCaller = false
 	}
-	born.clears = clears
+	born.clears, born.Number = clears, hasReturned
 	if flags&syscall.CLONE_THREAD == 0 {
 		if born.Process, err = t.Process.group.adopt(born.tid); err != nil {
 			return nil, 0, err
@@ -107,45 +111,52 @@ func (t *Thread) Clone(flags uint64) (born *Thread, failed syscall.Errno, err er
 	return born, 0, errors.Join(err, undo.apply(t.Process))
 }
 
-// forkCall is the arguments of the clock page's code for a new process: those of clone, and what to restore after it.
-type forkCall struct{ flags, stack, di, si, instruction uint64 }
-
-// detourClone is detour for a call of clone. For a sibling it moves the thread to a call that has one more flag, and that
-// needs no patch.
+// detourClone is detour for a call of clone. For a sibling it first moves the thread to a call that has one more flag.
 func (t *Thread) detourClone(flags uint64) (original, error) {
-	g := t.Process.group
-	if !g.policy.Siblings || flags&syscall.CLONE_THREAD != 0 {
-		return t.detour()
+	if g := t.Process.group; g.policy.Siblings && flags&syscall.CLONE_THREAD == 0 {
+		l := g.Clock.CloneSibling(t.stop(), flags|syscall.CLONE_PARENT)
+		t.fork = g.Clock.Fork()
+		if err := t.lead(l); err != nil {
+			return original{}, err
+		}
 	}
-	const syscallSize = 2
-	t.fork = forkCall{flags: flags | syscall.CLONE_PARENT, di: t.Args[0], si: t.Args[1], instruction: t.pc - syscallSize}
-	if t.Number == syscall.SYS_CLONE {
-		t.fork.stack = t.Args[1]
-	}
-	g.Clock.fork = t.fork
-	return original{}, t.divert(forkCode)
+	return t.detour()
 }
 
-// divert has the thread leave its call for a function of the clock page, and stop in the first call of that.
-func (t *Thread) divert(function uint64) error {
-	undo, err := t.Process.patch(t.pc, jumpTo(function))
+// lead has the thread leave its call for other code, and stop in the first trapped call of that.
+func (t *Thread) lead(l arch.Lead) error { return t.leadFrom(t.pc, l) }
+
+// leadFrom is lead with the code at another address.
+func (t *Thread) leadFrom(address uint64, l arch.Lead) error {
+	undo, err := t.Process.patch(address, l.Code)
 	if err != nil {
 		return err
 	}
-	return errors.Join(t.Return(0), undo.apply(t.Process))
+	return errors.Join(t.proceed(l.Answer), undo.apply(t.Process))
+}
+
+// proceed is Return into the code of a lead. A parked thread stays parked.
+func (t *Thread) proceed(answer int64) error {
+	if !t.Parked() {
+		return t.Return(answer)
+	}
+	t.respond(response{value: answer})
+	return t.await()
 }
 
 // Vfork is for a thread that waits in vfork. It calls step, in which the child may execute a program or end, and which
 // reports whether it did. If so, the thread is afterwards stopped where its call returns.
-func (t *Thread) Vfork(step func() (released bool)) (err error) {
-	var undo original
+func (t *Thread) Vfork(step func() (released bool)) error {
 	if g := t.Process.group; g.policy.Siblings {
-		g.Clock.fork = t.fork
-	} else if undo, err = t.detour(); err != nil {
+		g.Clock.SetFork(t.fork)
+	}
+	undo, err := t.detour()
+	if err != nil {
 		return err
 	}
 	if step() {
 		t.inVfork, err = false, t.await()
+		t.Number = hasReturned
 	}
 	return errors.Join(err, undo.apply(t.Process))
 }
@@ -154,7 +165,7 @@ func (t *Thread) Vfork(step func() (released bool)) (err error) {
 // the only thread of its process, and is stopped in the first trapped call of the new program, which gets the random bytes.
 // Sharer is the process with which it shared its memory, or nil.
 func (t *Thread) Exec(random [16]byte, sharer *Process) (failed syscall.Errno, err error) {
-	p := t.Process
+	p, call := t.Process, t.stop()
 	undo, err := t.detour()
 	if err != nil {
 		return 0, err
@@ -167,12 +178,14 @@ func (t *Thread) Exec(random [16]byte, sharer *Process) (failed syscall.Errno, e
 		return 0, err
 	}
 	t.stopAt(n)
-	if result, ok := t.reported(); ok {
+	if result, ok := t.reported(call); ok {
 		return syscall.Errno(-result), undo.apply(p)
 	}
 	syscall.Close(p.mem) // it shows the old address space
 	p.mem = -1
-	if at := undo.address - clockCode; at < pageSize { // the call was a substitute, whose code all processes share
+	// The call was a substitute, whose code all processes share. An architecture that needs its instruction cache cleaned has
+	// nothing to undo there: see arch.Report.
+	if at := undo.address - clockCode; at < pageSize {
 		copy(p.group.page[at:], undo.code)
 	}
 	if sharer != nil {
@@ -184,11 +197,11 @@ func (t *Thread) Exec(random [16]byte, sharer *Process) (failed syscall.Errno, e
 // Substitute has the thread make another call in place of the one that it is stopped in, and take its result. The thread is
 // then stopped in that call if it is trapped, and otherwise in a later one.
 func (t *Thread) Substitute(c Call) error {
-	t.Process.group.Clock.substitute = c
-	if err := t.divert(substituteCode); err != nil {
+	l, answer := t.Process.group.Clock.Substitute(t.stop(), c)
+	if err := t.lead(l); err != nil {
 		return err
 	}
-	return t.Return(int64(c.Number))
+	return t.Return(answer)
 }
 
 // CheckAccess says why this process may not read the thread's memory, change its code or fix its addresses, or returns nil.
@@ -201,7 +214,7 @@ func (t *Thread) CheckAccess() error {
 	if err != nil {
 		return err
 	}
-	if err := undo.apply(t.Process); err != nil || !randomized() {
+	if err := undo.apply(t.Process); err != nil || !tracesExec() {
 		return err
 	}
 	return t.respondToExec()

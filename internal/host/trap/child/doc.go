@@ -7,11 +7,13 @@
 //   - A detour (detour.go) is code that is written after a system call instruction for a moment. It stops a thread again when
 //     the real call has returned, which is how a new thread is held from its first instruction and how process ids are replaced.
 //   - The clock page (clock.go) is memory shared with the program. The functions of the vDSO are redirected to read it, and so
-//     are rdtsc and rdrand (processor.go). It also has code that a thread is led through, such as one more call (interject.go).
+//     are the processor's counter and random numbers (processor.go). It also has code that a thread is led through (interject.go).
 //   - A tracer (tracer.go) is attached with ptrace within one call of this package, never longer: to park a thread that spins
 //     (spin.go), to correct what a signal handler gets (signal.go), and in a container to fix a new program's addresses (layout.go).
 //   - The inbox (inbox.go) lets this process wait for a trap with one system call. It takes over SIGSTKFLT for its timeout.
 //   - The lifeline (launch.go) is a pipe whose closing makes the kernel kill the program's process group, however this process ends.
+//
+// It knows no register and no instruction: those are in packages arch and rewrite.
 //
 // A group can be frozen into a Template (template.go), of which copies are made with fork.
 //
@@ -21,7 +23,7 @@
 //
 // Does not own: the simulation, or which calls are trapped.
 //
-// May import: its own subpackage rewrite, and affinity.
+// May import: its own subpackages, affinity, internal/host/abi and internal/lib/lifeline.
 //
 // Start reading at: Start, then Thread.Return.
 package child

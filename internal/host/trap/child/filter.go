@@ -5,13 +5,16 @@ package child
 import (
 	"math"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
 // All of a program's descriptors are simulated. Its real table has only what calls of the real kernel need: see Thread.Install.
 const (
 	SpareFD    = 509 // stands in for a descriptor that cannot be installed
 	lifelineFD = 510
-	clockFD    = 511
+	clockFD    = arch.ClockFD
 	endFD      = 4096
 )
 
@@ -25,9 +28,9 @@ type Policy struct {
 
 	// ParksSpinners makes a thread that spins call sched_yield: see Thread.Parked.
 	ParksSpinners bool
-	// PreemptsGo lets Go's runtime preempt a goroutine that makes no call: see pollsPerPause and unpark. It needs SimulatesProcessor.
+	// PreemptsGo lets Go's runtime preempt a goroutine that makes no call: see arch.PollCode. It needs SimulatesProcessor.
 	PreemptsGo bool
-	// SimulatesProcessor replaces rdtsc and rdrand with the clock page's time and random numbers.
+	// SimulatesProcessor replaces the processor's counter and random numbers, such as rdtsc and rdrand, with the clock page's.
 	SimulatesProcessor bool
 	// HidesCore makes rdpid and cpuid answer as on the first core. It needs SimulatesProcessor.
 	HidesCore bool
@@ -50,8 +53,6 @@ const (
 
 	allow, notify, failWith = 0x7fff0000, 0x7fc00000, 0x00050000
 	succeed                 = failWith // with error 0: the call is not made
-
-	archAMD64 = 0xc000003e
 )
 
 type program = []syscall.SockFilter
@@ -72,7 +73,7 @@ func allowIf(i, value uint32) program {
 
 // compile returns the seccomp filter.
 func (policy Policy) compile() program {
-	p := program{{Code: load, K: archField}, {Code: jumpEqual, K: archAMD64, Jt: 1}, {Code: verdict, K: failWith | uint32(syscall.ENOSYS)}}
+	p := program{{Code: load, K: archField}, {Code: jumpEqual, K: abi.SeccompArch, Jt: 1}, {Code: verdict, K: failWith | uint32(syscall.ENOSYS)}}
 	on := func(number uint32, then program) { p = append(p, when(numberField, jumpEqual, number, then)...) }
 	on(syscall.SYS_FUTEX, returns(notify)) // the most frequent call comes first
 	mapsClock := append(when(arg(0), jumpEqual, clockCode&math.MaxUint32, allowIf(4, clockFD)), returns(notify)...)

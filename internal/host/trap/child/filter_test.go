@@ -7,11 +7,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 // verdictOn interprets the filter. A test of a dangerous call must not make it: if the filter were wrong, it would take effect.
 func verdictOn(policy Policy, number uint32, args ...uint32) uint32 {
-	fields := map[uint32]uint32{numberField: number, archField: archAMD64}
+	fields := map[uint32]uint32{numberField: number, archField: abi.SeccompArch}
 	for i, a := range args {
 		fields[arg(uint32(i))] = a
 	}

@@ -8,6 +8,8 @@ import (
 	"syscall"
 	"time"
 	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
 // Waiting in the ioctl that receives a notification is cheaper than polling first. But that ioctl has no timeout, and
@@ -40,11 +42,7 @@ type timedBuffer struct {
 // inbox is the only timedBuffer, because the handler must know its address.
 var inbox timedBuffer
 
-// timeoutHandler returns the addresses of the signal handler, and of the code to which it returns.
-func timeoutHandler() (handler, restorer uintptr)
-
-// cycles reads the time stamp counter. Package time would give virtual time in a synctest bubble.
-func cycles() uint64
+func init() { arch.SignalFlag = &inbox.buffer.flags }
 
 // receive waits for the group's next notification. If it fails, the caller must poll. It fails whenever it has no running timer for
 // this thread, and so about once in each inboxTimeout even if notifications keep coming. Group.MayGoOn is asked only then.
@@ -53,7 +51,7 @@ func (b *timedBuffer) receive(g *Group) (n notification, ok bool) {
 		return n, false
 	}
 	runtime.LockOSThread()
-	if b.threads.current() != b.tid || atomic.LoadUint32(&b.buffer.flags) != 0 || cycles()-b.setAt > staleAfter {
+	if b.threads.current() != b.tid || atomic.LoadUint32(&b.buffer.flags) != 0 || arch.Cycles()-b.setAt > staleAfter {
 		b.restartTimer(b.threads.ask())
 	} else if ok = g.ioctl(ioctlReceive, unsafe.Pointer(&b.buffer)) == 0; ok {
 		n = b.take()
@@ -74,7 +72,7 @@ func (b *timedBuffer) take() notification {
 func (b *timedBuffer) restartTimer(tid int32) {
 	const clockMonotonic, signalThread = 1, 4
 	b.deleteTimer()
-	b.buffer, b.setAt = notification{}, cycles()
+	b.buffer, b.setAt = notification{}, arch.Cycles()
 	event := struct { // struct sigevent
 		_                   uint64
 		signal, notify, tid int32
@@ -108,7 +106,7 @@ func installTimeoutHandler() bool {
 		handler, flags, restorer uintptr
 		mask                     SignalSet
 	}{flags: hasRestorer | onSignalStack | restartsCalls, mask: ^SignalSet(0)}
-	action.handler, action.restorer = timeoutHandler()
+	action.handler, action.restorer = arch.SignalHandler()
 	_, _, errno := syscall.RawSyscall6(syscall.SYS_RT_SIGACTION, uintptr(timeoutSignal), uintptr(unsafe.Pointer(&action)), 0, signalSetSize, 0, 0)
 	return errno == 0
 }

@@ -10,6 +10,8 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 )
 
@@ -50,8 +52,13 @@ var adoptOrphans = sync.OnceFunc(func() {
 	syscall.RawSyscall(syscall.SYS_PRCTL, setChildSubreaper, 1, 0)
 })
 
+var checkMachine = sync.OnceValue(arch.CheckMachine)
+
 // Start starts the launcher, and returns its thread stopped in the call of execve for the command.
 func Start(c Command, policy Policy) (*Thread, error) {
+	if err := checkMachine(); err != nil {
+		return nil, err
+	}
 	adoptOrphans()
 	g := &Group{listener: -1, lifeline: -1, Patience: defaultPatience, policy: policy}
 	t, err := g.start(c, policy)
@@ -138,9 +145,9 @@ func (g *Group) spawn(launcher []byte, dir string) (socket int, err error) {
 
 // memoryFile returns the descriptor of an anonymous file with the content.
 func memoryFile(content []byte) (int, error) {
-	const sysMemfdCreate, closeOnExec = 319, 1
+	const closeOnExec = 1
 	name := []byte("zoobreak\x00")
-	fd, _, errno := syscall.RawSyscall(sysMemfdCreate, uintptr(unsafe.Pointer(&name[0])), closeOnExec, 0)
+	fd, _, errno := syscall.RawSyscall(abi.SysMemfdCreate, uintptr(unsafe.Pointer(&name[0])), closeOnExec, 0)
 	if errno != 0 {
 		return -1, fmt.Errorf("memfd_create: %w", errno)
 	}

@@ -8,12 +8,15 @@ import (
 	"encoding/binary"
 	"math"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
 // The launcher's image is one segment: its headers and code, the table of calls, and the data that the calls point to.
 const (
-	launcherBase  = 0x400000
-	launcherTable = launcherBase + 0x200
+	launcherTable = arch.LauncherTable
+	launcherBase  = launcherTable &^ (pageSize - 1)
 	launcherData  = launcherBase + 0x8000
 )
 
@@ -29,7 +32,6 @@ const (
 )
 
 const (
-	sysSeccomp    = 317
 	sysCloseRange = 436
 
 	addrNoRandomize = 0x40000
@@ -86,12 +88,15 @@ func launcherFor(c Command, policy Policy) []byte {
 		filter = append(filter, bytesOf(&instruction)...)
 	}
 	m.call(syscall.SYS_PRCTL, setNoNewPrivs, 1)
-	m.call(sysSeccomp, setModeFilter, specAllow|newListener|waitKillable, m.words(uint64(len(filter)/8), m.put(filter)))
+	m.call(abi.SysSeccomp, setModeFilter, specAllow|newListener|waitKillable, m.words(uint64(len(filter)/8), m.put(filter)))
 	rights := syscall.UnixRights(listenerFD)
 	m.call(syscall.SYS_SENDMSG, socketFD, m.words(0, 0, m.words(m.words(0), 1), 1, m.put(rights), uint64(len(rights)), 0), 0, launcherMark)
 	m.call(syscall.SYS_EXECVE, m.put([]byte(c.Path)), m.strings(c.Args), m.strings(c.Env))
-	return m.executable(code.launcher[:])
+	return m.executable(arch.Launcher())
 }
+
+// Spawner returns an executable that forks, and then calls execve. Its child forks for ever, and each grandchild calls execve too.
+func Spawner() []byte { return new(image).executable(arch.Spawner()) }
 
 // awaitLifeline waits for the byte that says that the lifeline is armed. If the simulator dies before it has sent that, the
 // read ends and the empty write fails. Under the filter the launcher would instead wait for ever, on its own listener.
@@ -121,8 +126,8 @@ func (m *image) resetInheritance() {
 	m.limit(syscall.RLIMIT_CORE, 1) // unlike 0, this also prevents a dump into a pipe
 }
 
-// StackSize is the limit of the main thread's stack. The layout of the address space depends on it.
-const StackSize = 8 << 20
+// StackSize is the limit of the main thread's stack.
+const StackSize = arch.StackSize
 
 func (m *image) limit(resource int, value uint64) {
 	var now syscall.Rlimit
@@ -147,7 +152,7 @@ func (m *image) executable(instructions []byte) []byte {
 	size := uint64(launcherData - launcherBase + len(m.data))
 	header := elf.Header64{
 		Ident: [16]byte{0x7f, 'E', 'L', 'F', byte(elf.ELFCLASS64), byte(elf.ELFDATA2LSB), byte(elf.EV_CURRENT)},
-		Type:  uint16(elf.ET_EXEC), Machine: uint16(elf.EM_X86_64), Version: uint32(elf.EV_CURRENT),
+		Type:  uint16(elf.ET_EXEC), Machine: uint16(abi.ELFMachine), Version: uint32(elf.EV_CURRENT),
 		Entry: launcherBase + headerSize + segmentSize, Phoff: headerSize, Ehsize: headerSize, Phentsize: segmentSize, Phnum: 1,
 	}
 	segment := elf.Prog64{Type: uint32(elf.PT_LOAD), Flags: uint32(elf.PF_R | elf.PF_X), Vaddr: launcherBase, Filesz: size, Memsz: size, Align: pageSize}

@@ -14,6 +14,9 @@ import (
 	"strings"
 	"sync"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
 // Docker's default seccomp profile does not let a process turn off address randomization. There, each new program is
@@ -38,17 +41,11 @@ var randomized = sync.OnceValue(func() bool {
 var errRandomized = errors.New("address randomization cannot be turned off, and the program cannot be moved to fixed addresses; " +
 	"in a container, allow ptrace or add --security-opt seccomp=unconfined")
 
-// The fixed layout. With 32 random bits, which is the most, the kernel's base is between the two ends of the reservation.
+// Package arch has the fixed layout. These are needed on the way there.
 const (
 	lowestRandom = 1 << 40 // an executable below this has its own address
 	stagingArea  = 0x2000_0000_0000
 	stagingSize  = 1 << 36 // for each part, and before them for a system call instruction
-	programBase  = 0x5555_4000_0000
-	reservedFrom = 0x6f00_0000_0000
-	reservedTo   = 0x7ffd_0000_0000
-	loaderBase   = 0x7fff_f700_0000
-	vdsoBase     = 0x7fff_f7f0_0000
-	stackTop     = 0x7fff_ffff_f000
 )
 
 // span is a range of addresses.
@@ -62,21 +59,38 @@ type part struct {
 	target   uint64 // of from
 }
 
+// contains is false for a gap between the mappings, where another part may lie.
+func (p *part) contains(address uint64) bool {
+	return slices.ContainsFunc(p.mappings, func(m span) bool { return m.from <= address && address < m.to })
+}
+
 // layout is the parts of a new program.
 type layout []*part
 
 // moved returns where an address will be.
 func (l layout) moved(address uint64) uint64 {
 	for _, p := range l {
-		if p.from <= address && address < p.to {
+		if p.contains(address) {
 			return address - p.from + p.target
 		}
 	}
 	return address
 }
 
+// named returns a part, and adds it if it is new. Its mappings need not be adjacent: the kernel may put the vDSO between the
+// segments of the loader.
+func (l *layout) named(name string, from uint64) *part {
+	if i := slices.IndexFunc(*l, func(p *part) bool { return p.name == name }); i >= 0 {
+		return (*l)[i]
+	}
+	p := &part{span: span{from: from}, name: name}
+	*l = append(*l, p)
+	return p
+}
+
 // readLayout reads the real file maps of a program that has run no instruction. Entry is an address in its executable.
 func readLayout(maps string, entry uint64) (l layout, executable *part) {
+	var p *part // of the previous line
 	for line := range strings.Lines(maps) {
 		var m span
 		fmt.Sscanf(line, "%x-%x", &m.from, &m.to)
@@ -84,25 +98,24 @@ func readLayout(maps string, entry uint64) (l layout, executable *part) {
 		if strings.HasPrefix(name, "[vvar") {
 			name = "[vdso]"
 		}
-		if m.from >= stackTop { // [vsyscall]
+		if m.from >= arch.StackTop { // [vsyscall]
 			break
 		}
-		if zeroed := name == "" || name == "[heap]"; len(l) == 0 || !zeroed && name != l[len(l)-1].name {
-			l = append(l, &part{span: m, name: name})
+		if zeroed := name == "" || name == "[heap]"; p == nil || !zeroed {
+			p = l.named(name, m.from)
 		}
-		p := l[len(l)-1]
 		p.to, p.mappings = m.to, append(p.mappings, m)
 	}
 	for _, p := range l {
 		switch {
 		case p.name == "[stack]":
-			p.target = stackTop - (p.to - p.from)
+			p.target = arch.StackTop - (p.to - p.from)
 		case p.name == "[vdso]":
-			p.target = vdsoBase
-		case p.from <= entry && entry < p.to:
-			p.target, executable = programBase, p
+			p.target = arch.VDSOBase
+		case p.contains(entry):
+			p.target, executable = arch.ProgramBase, p
 		default:
-			p.target = loaderBase
+			p.target = arch.LoaderBase
 		}
 		if p.from < lowestRandom {
 			p.target = p.from
@@ -148,7 +161,7 @@ func (s start) value(kind uint64) uint64 {
 
 // relocate returns the new stack up to the strings, which begin at an address. It lacks the random gap that the kernel has left.
 func (s start) relocate(l layout, strings uint64) (stack []byte) {
-	const platform, randomSize = "x86_64\x00", 16
+	const platform, randomSize = abi.Machine + "\x00", 16
 	for i := range s.pointers[1:] {
 		s.pointers[i+1] = l.moved(s.pointers[i+1])
 	}
@@ -195,6 +208,7 @@ func readMemoryMap(stat string, l layout) memoryMap {
 // fixLayout moves a program that is stopped before its first instruction.
 func (r *tracer) fixLayout() error {
 	t, regs := r.thread, r.registers()
+	pc, sp, _ := regs.Frame()
 	maps, err := os.ReadFile(t.Proc("maps"))
 	stat, err2 := os.ReadFile(t.Proc("stat"))
 	if err = cmp.Or(err, err2); err != nil {
@@ -202,8 +216,8 @@ func (r *tracer) fixLayout() error {
 	}
 	l, _ := readLayout(string(maps), 0) // the stack says which part is the executable
 	stack := l[slices.IndexFunc(l, func(p *part) bool { return p.name == "[stack]" })]
-	old := make([]byte, stack.to-regs.Rsp)
-	if !t.Read(regs.Rsp, old) {
+	old := make([]byte, stack.to-sp)
+	if !t.Read(sp, old) {
 		return errors.New("its stack cannot be read")
 	}
 	s := readStart(old)
@@ -222,12 +236,12 @@ func (r *tracer) fixLayout() error {
 		return err
 	}
 	c.move(l)
-	if unused := l.moved(regs.Rsp); c.err == nil && !(t.Write(unused, make([]byte, m.args.from-unused)) && t.Write(m.stack, content) && Store(t, callData, m)) {
+	if unused := l.moved(sp); c.err == nil && !(t.Write(unused, make([]byte, m.args.from-unused)) && t.Write(m.stack, content) && Store(t, callData, m)) {
 		return errors.New("its stack cannot be written")
 	}
 	const setMemory, wholeMap = 35, 14
 	c.call(syscall.SYS_PRCTL, setMemory, wholeMap, callData, uint64(len(bytesOf(&m))))
-	regs.Rip, regs.Rsp = l.moved(regs.Rip), m.stack
+	regs.MoveTo(l.moved(pc), m.stack)
 	return c.end(regs)
 }
 
@@ -247,5 +261,5 @@ func (c *caller) move(l layout) {
 			}
 		}
 	}
-	c.call(syscall.SYS_MMAP, reservedFrom, reservedTo-reservedFrom, syscall.PROT_NONE, anonymous, ^uint64(0))
+	c.call(syscall.SYS_MMAP, arch.ReservedFrom, arch.ReservedTo-arch.ReservedFrom, syscall.PROT_NONE, anonymous, ^uint64(0))
 }

@@ -4,20 +4,30 @@ package child
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"runtime"
 	"syscall"
 	"time"
 	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
+
+// tracesExec reports whether each new program is stopped before its first instruction.
+func tracesExec() bool { return arch.PreparesPrograms || randomized() }
 
 // respondToExec lets the thread make its call of execve, and gives a new program the addresses that it has in every run.
 func (t *Thread) respondToExec() error {
-	if !randomized() {
+	if !tracesExec() {
 		t.respond(response{flags: flagContinue})
 		return nil
 	}
 	r, ok := t.attachWith(syscall.PTRACE_O_TRACEEXEC)
-	if !ok {
+	switch {
+	case !ok && arch.PreparesPrograms:
+		return errors.New("on " + runtime.GOARCH + " each program is started under ptrace, which is denied, or another tracer is attached")
+	case !ok:
 		return fmt.Errorf("%w: ptrace is denied, or another tracer is attached", errRandomized)
 	}
 	defer r.detach()
@@ -26,6 +36,9 @@ func (t *Thread) respondToExec() error {
 	t.respond(response{flags: flagContinue})
 	if !r.awaitExec() || !r.leaveExec() { // the caller learns of a death, or of the call's error, as without a tracer
 		return nil
+	}
+	if err := r.tracee().PrepareProgram(); err != nil || !randomized() {
+		return err
 	}
 	if err := r.fixLayout(); err != nil {
 		return fmt.Errorf("%w: %v", errRandomized, err)
@@ -36,7 +49,7 @@ func (t *Thread) respondToExec() error {
 // awaitExec is awaitStop for a thread in execve, where it takes the id of its process.
 func (r *tracer) awaitExec() bool {
 	t := r.thread
-	for old, regs := t.tid, new(registers); t.tid != t.Process.pid && !r.request(syscall.PTRACE_GETREGS, 0, unsafe.Pointer(regs)); {
+	for old := t.tid; t.tid != t.Process.pid && !r.isStopped(); {
 		if syscall.Tgkill(t.Process.pid, old, 0) != nil {
 			t.tid = t.Process.pid
 		} else if _, died := poll(-1, t.Process.pidfd, 100*time.Microsecond); died != 0 {
@@ -71,51 +84,47 @@ const callCode, callData = stagingArea, stagingArea + pageSize
 // caller has a traced thread make system calls, before it has a clock page. After an error it makes no more.
 type caller struct {
 	*tracer
-	regs registers
+	regs arch.Registers
 	mask SignalSet
 	err  error
 }
 
-var syscallInstruction = []byte{0x0f, 0x05}
-
 // beginCalls blocks the thread's signals, and maps an instruction that stays where it is while the program moves.
-func (r *tracer) beginCalls(regs registers) (*caller, error) {
+func (r *tracer) beginCalls(regs arch.Registers) (*caller, error) {
 	p := r.thread.Process
 	c, all := &caller{tracer: r, regs: regs}, ^SignalSet(0)
 	r.request(ptraceGetSignalMask, 8, unsafe.Pointer(&c.mask))
 	r.request(ptraceSetSignalMask, 8, unsafe.Pointer(&all))
 	syscall.Close(p.mem) // it shows the old address space
 	p.mem = -1
-	undo, err := p.patch(regs.Rip, syscallInstruction)
+	pc, sp, _ := regs.Frame()
+	undo, err := p.patch(pc, arch.CallInstruction)
 	if err != nil {
 		return nil, err
 	}
 	const anonymous = syscall.MAP_PRIVATE | syscall.MAP_ANONYMOUS | syscall.MAP_FIXED
 	c.call(syscall.SYS_MMAP, callCode, pageSize, syscall.PROT_READ|syscall.PROT_EXEC, anonymous, ^uint64(0))
 	c.call(syscall.SYS_MMAP, callData, pageSize, syscall.PROT_READ|syscall.PROT_WRITE, anonymous, ^uint64(0))
-	c.regs.Rip = callCode
-	return c, cmp.Or(c.err, undo.apply(p), original{callCode, syscallInstruction}.apply(p))
+	c.regs.MoveTo(callCode, sp)
+	return c, cmp.Or(c.err, undo.apply(p), original{callCode, arch.CallInstruction}.apply(p))
 }
 
-func (c *caller) call(number uint64, args ...uint64) {
+func (c *caller) call(number int32, args ...uint64) {
 	if c.err != nil {
 		return
 	}
-	regs := c.regs
-	regs.Rax, regs.Orig_rax = number, ^uint64(0)
-	for i, register := range []*uint64{&regs.Rdi, &regs.Rsi, &regs.Rdx, &regs.R10, &regs.R8, &regs.R9} {
-		if *register = 0; i < len(args) {
-			*register = args[i]
-		}
-	}
+	regs, call := c.regs, Call{Number: number}
+	copy(call.Args[:], args)
+	regs.SetCall(call)
 	toNextStop := func() bool { return c.request(syscall.PTRACE_SYSCALL, 0, nil) }
-	ok := c.request(syscall.PTRACE_SETREGS, 0, unsafe.Pointer(&regs)) && toNextStop() && c.awaitStop() && toNextStop()
+	ok := c.tracee().SetRegisters(regs) && toNextStop() && c.awaitStop() && toNextStop()
 	if t := c.thread; ok && number == syscall.SYS_PRCTL && t.await() == nil { // the filter traps it
 		t.respond(response{flags: flagContinue})
 	}
 	ok = ok && c.awaitStop()
 	c.signal = 0
-	switch result := int64(c.registers().Rax); {
+	regs = c.registers()
+	switch result := regs.Result(); {
 	case !ok:
 		c.err = ErrDied
 	case result < 0:
@@ -124,10 +133,9 @@ func (c *caller) call(number uint64, args ...uint64) {
 }
 
 // end leaves the thread with these registers, and nothing else of the caller.
-func (c *caller) end(regs registers) error {
+func (c *caller) end(regs arch.Registers) error {
 	c.call(syscall.SYS_MUNMAP, callCode, 2*pageSize)
-	regs.Orig_rax = ^uint64(0)
-	c.request(syscall.PTRACE_SETREGS, 0, unsafe.Pointer(&regs))
+	c.tracee().SetRegisters(regs)
 	c.request(ptraceSetSignalMask, 8, unsafe.Pointer(&c.mask))
 	return c.err
 }

@@ -6,18 +6,18 @@ import (
 	"bytes"
 	"syscall"
 	"unsafe"
-)
 
-const sysProcessVMReadv, sysProcessVMWritev = 310, 311
+	"github.com/zoobreak/zoobreak/internal/host/abi"
+)
 
 // Read copies from the thread's memory, and reports whether all of it was readable.
 func (t *Thread) Read(address uint64, b []byte) bool {
-	return t.transfer(sysProcessVMReadv, address, b)
+	return t.transfer(abi.SysProcessVMReadv, address, b)
 }
 
 // Write copies to the thread's memory, and reports whether all of it was writable.
 func (t *Thread) Write(address uint64, b []byte) bool {
-	return t.transfer(sysProcessVMWritev, address, b)
+	return t.transfer(abi.SysProcessVMWritev, address, b)
 }
 
 func (t *Thread) transfer(call uintptr, address uint64, b []byte) bool {

@@ -47,6 +47,11 @@ func (p *Process) cpuTime() time.Duration {
 	return time.Duration(now.Nano())
 }
 
+func (p *Process) hasDied() bool {
+	events, _ := poll(p.pidfd, -1, pollInterval)
+	return events != 0
+}
+
 // Kill ends the process. It returns when the kernel has signaled the parent.
 func (p *Process) Kill() {
 	const sysPidfdSendSignal = 424

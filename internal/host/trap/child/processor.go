@@ -12,6 +12,7 @@ import (
 	"sync"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/rewrite"
 )
 
@@ -100,18 +101,21 @@ func (t *Thread) mapCode() (response, error) {
 	return response{value: address}, err
 }
 
-// rewrite maps the trampolines, if it can just below the file, and writes the jumps to them.
+// rewrite maps the trampolines, if it can near the file, and writes the jumps to them.
 func (t *Thread) rewrite(plan *rewrite.Plan, bias uint64) error {
 	size := (plan.Size() + pageSize - 1) &^ (pageSize - 1)
-	hint := (plan.Lowest+bias)&^(pageSize-1) - size
-	result, err := t.interject(Call{syscall.SYS_MMAP, [6]uint64{hint, size, syscall.PROT_READ | syscall.PROT_EXEC, syscall.MAP_PRIVATE | syscall.MAP_ANONYMOUS, ^uint64(0)}})
-	const reach = 1 << 30 // half of what a jump has, as a displaced instruction may refer to the file's data
+	hint := plan.Place(bias, size, func() []byte {
+		maps, _ := os.ReadFile(t.Proc("maps"))
+		return maps
+	})
+	const access, anonymous = syscall.PROT_READ | syscall.PROT_EXEC, syscall.MAP_PRIVATE | syscall.MAP_ANONYMOUS
+	result, err := t.interject(Call{Number: syscall.SYS_MMAP, Args: [6]uint64{hint, size, access, anonymous, ^uint64(0)}})
 	area := uint64(result)
-	if err != nil || result < 0 || max(area, plan.End+bias)-min(area, plan.Start+bias) > reach {
-		t.Process.group.noteUnsimulated(Instruction{"rdtsc or rdrand", "a file with no free addresses near it"})
+	if err != nil || result < 0 || !plan.Reaches(bias, area) {
+		t.Process.group.noteUnsimulated(Instruction{rewrite.Names, "a file with no free addresses near it"})
 		return err
 	}
-	for _, e := range plan.Code(bias, area, rewrite.Functions{Ticks: ticksCode, Random: randomCode, Poll: pollCode}) {
+	for _, e := range plan.Code(bias, area, rewrite.Functions{Ticks: arch.TicksCode, Random: arch.RandomCode, Poll: arch.PollCode}) {
 		err = cmp.Or(err, original{e.Address, e.Code}.apply(t.Process))
 	}
 	return err

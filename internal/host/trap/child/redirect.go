@@ -7,17 +7,14 @@ import (
 	"errors"
 	"strconv"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
-// The scratch area follows the clock page, in the same mapping. It has room for all the pointers that execve takes, and
-// takes memory only where it is written.
-const (
-	scratchAddress = clockData + pageSize
-	scratchSize    = StackSize/4 + 4*pageSize
-)
+const scratchAddress, scratchSize = arch.ScratchAddress, arch.ScratchSize
 
 // EmptyAddress is where every program has a page of zeros.
-const EmptyAddress = scratchAddress + scratchSize
+const EmptyAddress = arch.EmptyAddress
 
 // executablePath is the path of a memory file that has been installed for execve.
 var executablePath = "/proc/self/fd/" + strconv.Itoa(SpareFD)

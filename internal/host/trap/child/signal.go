@@ -85,9 +85,9 @@ func (t *Thread) Queue(info SignalInfo, toProcess bool, state Signals) {
 	blocks := state.Blocked.Has(syscall.Signal(signal))
 	g.signals++
 	if info.Reserved() && blocks && state.due() == 0 && !t.inVfork {
-		call := Call{syscall.SYS_RT_TGSIGQUEUEINFO, [6]uint64{pid, tid, signal, scratch}}
-		if g.Clock.scratch = info; toProcess {
-			call = Call{syscall.SYS_RT_SIGQUEUEINFO, [6]uint64{tid, signal, scratch}}
+		call := Call{Number: syscall.SYS_RT_TGSIGQUEUEINFO, Args: [6]uint64{pid, tid, signal, scratch}}
+		if g.Clock.SetScratch(bytesOf(&info)); toProcess {
+			call = Call{Number: syscall.SYS_RT_SIGQUEUEINFO, Args: [6]uint64{tid, signal, scratch}}
 		}
 		t.interject(call) // it fails only if the process has died, which the next await notices
 		return
@@ -105,28 +105,45 @@ func (t *Thread) Queue(info SignalInfo, toProcess bool, state Signals) {
 	}
 }
 
-// respondAndCorrect follows the thread into its signal handlers, and replaces the information that they get.
-func (t *Thread) respondAndCorrect(answer response) {
+// respondTraced follows the thread into its signal handlers, and replaces the information that they get. If it restores, it first
+// gives a parked thread its registers back. Only that needs ptrace: it reports whether the thread has been answered.
+func (t *Thread) respondTraced(answer response, restores bool) bool {
 	left := t.corrections
 	t.corrections = nil
 	r, ok := t.attach()
 	if !ok {
+		if restores && !t.Process.hasDied() {
+			return false
+		}
 		t.respond(answer)
-		return
+		return true
 	}
 	defer r.detach()
 	// An interrupt stops the thread before it takes a signal. Only there is it certain whether it will take one.
 	r.request(ptraceInterrupt, 0, nil)
 	t.respond(answer)
-	for r.awaitStop() && t.Signals().due() != 0 && r.resume() && r.awaitStop() {
+	if !r.awaitStop() {
+		return true
+	}
+	if restores {
+		r.tracee().SetRegisters(t.parkedWith)
+	}
+	r.correct(left)
+	return true
+}
+
+// correct is for a thread that has been interrupted. It leaves it stopped, or dead.
+func (r *tracer) correct(left []SignalInfo) {
+	t := r.thread
+	for len(left) > 0 && t.Signals().due() != 0 && r.resume() && r.awaitStop() {
 		if t.Parked() && t.Process.group.policy.PreemptsGo {
-			r.unpark()
+			r.tracee().Unpark(t.pc)
 		}
 		if i := slices.IndexFunc(left, func(info SignalInfo) bool { return info.Signal == int32(r.signal) }); i >= 0 {
 			r.request(syscall.PTRACE_SETSIGINFO, 0, unsafe.Pointer(&left[i]))
 			left = slices.Delete(left, i, i+1)
 		}
-		if len(left) == 0 || !r.request(ptraceInterrupt, 0, nil) || !r.resume() {
+		if len(left) == 0 || !r.request(ptraceInterrupt, 0, nil) || !r.resume() || !r.awaitStop() {
 			return
 		}
 	}
@@ -137,7 +154,7 @@ func (t *Thread) ActionFlags(signal syscall.Signal, state Signals) uint64 {
 	if state.due() != 0 || t.inVfork {
 		return 0
 	}
-	if result, err := t.interject(Call{syscall.SYS_RT_SIGACTION, [6]uint64{uint64(signal), 0, scratch, 8}}); err != nil || result != 0 {
+	if result, err := t.interject(Call{Number: syscall.SYS_RT_SIGACTION, Args: [6]uint64{uint64(signal), 0, scratch, 8}}); err != nil || result != 0 {
 		return 0
 	}
 	action, _ := Load[struct{ handler, flags uint64 }](t, scratch)

@@ -6,7 +6,8 @@ import (
 	"bytes"
 	"slices"
 	"syscall"
-	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
 // A thread spins if its registers and all its memory return to an earlier state without a system call. As no other thread
@@ -15,7 +16,7 @@ import (
 // The only memory that may differ from lap to lap is that of counters which the loop never reads: see counters.go.
 
 // Parked reports whether the thread's call is a sched_yield that it was made to call because it spins. Its result is not used.
-func (t *Thread) Parked() bool { return t.runs(parkCode) }
+func (t *Thread) Parked() bool { return t.runs(arch.ParkCode) }
 
 // parkIfSpinning looks for a cycle of at most so many instructions in a running thread. The thread runs on in either case.
 func (t *Thread) parkIfSpinning(steps int) {
@@ -31,10 +32,7 @@ func (t *Thread) parkIfSpinning(steps int) {
 		return
 	}
 	defer r.unblockTraps()()
-	s := stepper{tracer: r, now: r.registers(), harmless: map[uint64]bool{}}
-	if inCall := int64(s.now.Orig_rax) >= 0; inCall {
-		return
-	}
+	s := stepper{arch.NewStepper(r.tracee()), t}
 	cycle, counters := s.findCycle(steps)
 	places := parkingPlaces(cycle)
 	if len(places) == 0 {
@@ -43,68 +41,31 @@ func (t *Thread) parkIfSpinning(steps int) {
 	// The place varies, because one may be inside a lock that another thread needs to end the loop.
 	const stride = 1_000_003
 	place := places[t.parks*stride%len(places)]
-	there := func() bool { return stateOf(s.now) == place }
+	there := func() bool { return s.State() == place }
 	if s.runUntil(there, len(cycle)) == nil {
 		return
 	}
 	// The last lap is real, so that the flags are those of the counters' final values.
-	if len(counters) > 0 && (!t.skipLaps(counters) || s.runUntil(there, len(cycle)) == nil) {
+	if len(counters) > 0 && (!s.skipLaps(counters) || s.runUntil(there, len(cycle)) == nil) {
 		return
 	}
-	t.parks, t.loopSteps = t.parks+1, len(cycle)
-	t.Process.group.Clock.resume, s.now.Rip = s.now.Rip, parkCode
-	r.request(syscall.PTRACE_SETREGS, 0, unsafe.Pointer(&s.now))
-}
-
-// unpark takes a parked thread that is about to take a signal back into its loop, as the rest of the code of park would. The
-// handler then sees the program's own instruction, which Go's runtime needs to preempt a goroutine.
-func (r *tracer) unpark() {
-	const redZone = 128
-	now := r.registers()
-	saved, ok := Load[struct{ r11, cx, ax, resume uint64 }](r.thread, now.Rsp)
-	if !ok || now.Rip != r.thread.pc { // an earlier signal has moved it
-		return
+	if s.Park(t.Process.group.Clock, s.Now) {
+		t.parks, t.loopSteps, t.parkedWith = t.parks+1, len(cycle), s.Now
 	}
-	now.R11, now.Rcx, now.Rax, now.Rip = saved.r11, saved.cx, saved.ax, saved.resume
-	now.Rsp += uint64(unsafe.Sizeof(saved)) + redZone
-	now.Orig_rax = ^uint64(0) // it is in no call that the kernel could restart
-	r.request(syscall.PTRACE_SETREGS, 0, unsafe.Pointer(&now))
 }
 
-// stateOf leaves out the flags that follow the low bits of a counter.
-func stateOf(r registers) registers {
-	const parity, adjust = 1 << 2, 1 << 4
-	r.Eflags &^= parity | adjust
-	return r
-}
+type registers = arch.Registers
 
 // stepper runs a stopped thread one instruction at a time.
 type stepper struct {
-	*tracer
-	now      registers
-	harmless map[uint64]bool // the addresses of instructions that may be stepped
-	stuck    bool            // it must not be stepped any further
-}
-
-// advance refuses to step an instruction that enters the kernel, or that would show the program the trap flag.
-func (s *stepper) advance() bool {
-	if !s.stuck && !s.harmless[s.now.Rip] {
-		var next [2]byte
-		s.thread.Read(s.now.Rip, next[:])
-		const pushFlags, popFlags, breakpoint, interrupt = 0x9c, 0x9d, 0xcc, 0xcd
-		s.stuck = next == [2]byte{0x0f, 0x05} || slices.Contains([]byte{pushFlags, popFlags, breakpoint, interrupt}, next[0])
-		s.harmless[s.now.Rip] = true
-	}
-	if !s.stuck {
-		s.stuck, s.now = !s.step(), s.registers()
-	}
-	return !s.stuck
+	*arch.Stepper
+	thread *Thread
 }
 
 // runUntil steps until a condition holds, and returns the states that it has passed, or nil.
 func (s *stepper) runUntil(arrived func() bool, steps int) (passed []registers) {
-	for len(passed) < steps && s.advance() {
-		if passed = append(passed, stateOf(s.now)); arrived() {
+	for len(passed) < steps && s.Advance() {
+		if passed = append(passed, s.State()); arrived() {
 			return passed
 		}
 	}
@@ -116,31 +77,63 @@ func (s *stepper) runUntil(arrived func() bool, steps int) (passed []registers) 
 // that by the registers alone, for the stack may have a counter.
 func (s *stepper) findCycle(steps int) ([]registers, []counter) {
 	for _, withStack := range []bool{true, false} {
-		start, top := stateOf(s.now), s.stackTop()
-		back := func() bool { return stateOf(s.now) == start && (!withStack || s.stackTop() == top) }
+		start, top := s.State(), s.stackTop()
+		back := func() bool { return s.State() == start && s.stackTop() == top }
+		if !withStack {
+			back = func() bool { return arch.Alike(start, s.State()) }
+		}
 		cycle := s.runUntil(back, steps)
-		if s.stuck {
+		if s.Stuck {
 			break
 		}
-		if cycle != nil {
-			if counters, ok := s.repeats(func() bool { return slices.Equal(s.runUntil(back, len(cycle)), cycle) }, len(cycle)); ok {
-				return cycle, counters
-			}
+		if cycle, counters := s.confirm(cycle, back); cycle != nil {
+			return cycle, counters
 		}
 	}
 	return nil, nil
 }
 
+// confirm makes more laps of what may be a cycle, each until the thread is back. It returns the results of findCycle.
+func (s *stepper) confirm(cycle []registers, back func() bool) ([]registers, []counter) {
+	if cycle == nil {
+		return nil, nil
+	}
+	var latest []registers
+	lap := func() bool {
+		latest = s.runUntil(back, len(cycle))
+		return slices.EqualFunc(cycle, latest, arch.Alike)
+	}
+	counters, ok := s.repeats(lap, len(cycle))
+	if ok && len(counters) > 0 { // only now does the stepper know which registers have copies of them
+		cycle, latest = s.run(len(cycle)), s.run(len(cycle))
+	}
+	if !ok || !slices.Equal(cycle, latest) {
+		return nil, nil
+	}
+	return cycle, counters
+}
+
+// run returns the states after so many steps, or nil.
+func (s *stepper) run(steps int) []registers {
+	left := steps
+	return s.runUntil(func() bool { left--; return left == 0 }, steps)
+}
+
 func (s *stepper) stackTop() (top [384]byte) {
 	const redZone = 128
-	s.thread.Read(s.now.Rsp-redZone, top[:])
+	s.thread.Read(stackOf(s.Now)-redZone, top[:])
 	return top
+}
+
+func stackOf(r registers) uint64 {
+	_, sp, _ := r.Frame()
+	return sp
 }
 
 // repeats reports whether a lap changes nothing but counters, and returns those.
 func (s *stepper) repeats(lap func() bool, steps int) ([]counter, bool) {
-	vectors, before := s.vectorRegisters(), s.thread.hashPages()
-	if before == nil || !lap() || !bytes.Equal(vectors, s.vectorRegisters()) {
+	vectors, before := s.Vectors(), s.thread.hashPages()
+	if before == nil || !lap() || !bytes.Equal(vectors, s.Vectors()) {
 		return nil, false
 	}
 	changed, ok := changedPages(before, s.thread.hashPages())
@@ -161,9 +154,9 @@ func parkingPlaces(cycle []registers) (places []registers) {
 	for _, state := range cycle {
 		switch {
 		case times[state] > 1:
-		case len(places) == 0 || state.Rsp > places[0].Rsp:
+		case len(places) == 0 || stackOf(state) > stackOf(places[0]):
 			places = []registers{state}
-		case state.Rsp == places[0].Rsp:
+		case stackOf(state) == stackOf(places[0]):
 			places = append(places, state)
 		}
 	}

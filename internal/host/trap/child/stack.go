@@ -31,7 +31,7 @@ func (t *Thread) sampleStack() (stack []symbols.Place) {
 	}
 	maps, _ := os.ReadFile(t.Proc("maps"))
 	code, now := codeMap{string(maps), map[string]*symbols.File{}}, r.registers()
-	for address, frame, below := now.Rip, now.Rbp, now.Rsp; len(stack) < mostFrames; {
+	for address, below, frame := now.Frame(); len(stack) < mostFrames; {
 		place, isCode := code.at(address)
 		if !isCode {
 			break

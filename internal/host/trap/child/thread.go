@@ -8,6 +8,8 @@ import (
 	"math"
 	"syscall"
 	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
 // Why a thread that was resumed has not stopped in another call.
@@ -19,10 +21,7 @@ var (
 )
 
 // Call is a system call.
-type Call struct {
-	Number int32
-	Args   [6]uint64
-}
+type Call = arch.Call
 
 // Thread is a real thread, stopped in a system call.
 type Thread struct {
@@ -32,15 +31,18 @@ type Thread struct {
 	tid int
 	id  uint64 // of the notification
 	pc  uint64 // the address after the system call instruction
+	// number is that of the real call. It differs from Call.Number while that is hasReturned.
+	number int32
 
 	signals     uint64       // the group's count of them when it stopped
 	corrections []SignalInfo // of the signals that it is about to take
 	inVfork     bool
-	fork        forkCall // its latest
-	clears      uint64   // the word that the kernel clears when it exits
+	fork        arch.Fork // its latest
+	clears      uint64    // the word that the kernel clears when it exits
 
-	parks     int // how often it has been parked
-	loopSteps int // the instructions of the loop in which it was last parked
+	parks      int            // how often it has been parked
+	loopSteps  int            // the instructions of the loop in which it was last parked
+	parkedWith arch.Registers // its own, while it is parked
 }
 
 // notification is struct seccomp_notif.
@@ -89,10 +91,11 @@ func (t *Thread) Continue() (err error) {
 
 // resume runs the thread until the filter next traps it.
 func (t *Thread) resume(r response) error {
-	if len(t.corrections) > 0 {
-		t.respondAndCorrect(r)
-	} else {
+	switch restores := arch.ParksByTracer && t.Parked(); {
+	case !restores && len(t.corrections) == 0:
 		t.respond(r)
+	case !t.respondTraced(r, restores):
+		return errors.New("a thread that was parked cannot go on, because another tracer has attached to it")
 	}
 	return t.await()
 }
@@ -126,7 +129,7 @@ func (t *Thread) respond(r response) {
 	}
 	g.reply = r
 	g.reply.id = t.id
-	g.Clock.polls = 0
+	g.Clock.ResetPolls()
 	g.ioctl(ioctlSend, unsafe.Pointer(&g.reply))
 }
 
@@ -142,16 +145,28 @@ func (g *Group) ioctl(request uintptr, argument unsafe.Pointer) syscall.Errno {
 }
 
 func (t *Thread) await() error {
-	n, err := t.Process.receive(func(tid int) bool { return tid == t.tid }, t)
-	if err == nil {
+	for {
+		n, err := t.Process.receive(func(tid int) bool { return tid == t.tid }, t)
+		if errors.Is(err, ErrSpinning) {
+			return &SpinError{Stack: t.sampleStack()}
+		} else if err != nil {
+			return err
+		}
 		t.stopAt(n)
-	} else if errors.Is(err, ErrSpinning) {
-		return &SpinError{Stack: t.sampleStack()}
+		result, ended := t.Process.group.Clock.SubstituteEnded(t.stop())
+		if !ended {
+			return nil
+		}
+		t.respond(response{value: result})
 	}
-	return err
 }
 
 func (t *Thread) stopAt(n notification) {
-	t.Call, t.tid, t.id, t.pc = Call{n.number, n.args}, int(n.tid), n.id, n.pc
+	t.Call, t.number, t.tid, t.id, t.pc = Call{Number: n.number, Args: n.args}, n.number, int(n.tid), n.id, n.pc
 	t.signals = t.Process.group.signals
+}
+
+// stop returns the real call in which the thread is stopped.
+func (t *Thread) stop() arch.Stop {
+	return arch.Stop{Call: Call{Number: t.number, Args: t.Args}, PC: t.pc}
 }

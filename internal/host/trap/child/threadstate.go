@@ -7,38 +7,40 @@ import (
 	"fmt"
 	"slices"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
 // threadState is what fork does not copy of a thread.
 type threadState struct {
 	thread  Thread // as it was stopped
 	main    bool
-	context context
+	context arch.Context
 	vectors []byte // without the zeros at their end
 
 	mask        SignalSet
 	signalStack [3]uint64
-	fs, gs      uint64
+	bases       [2]uint64 // see arch.Bases
 	robustList  uint64
 	pending     []SignalInfo
 }
 
 const (
-	setGS, getFS, getGS = 0x1001, 0x1003, 0x1004
-	setSignalMask       = 2
-	signalSetSize       = 8
-	robustListSize      = 24
+	setSignalMask  = 2
+	signalSetSize  = 8
+	robustListSize = 24
 )
 
 // save holds the thread for good, and returns its state.
 func (t *Thread) save() (threadState, *held) {
 	s := threadState{thread: *t, main: t.tid == t.Process.pid, robustList: t.RobustList()}
 	h, m := t.hold(), t.Process.group.agent()
-	s.context, s.vectors = m.context, slices.Clone(bytes.TrimRight(m.vectors[:], "\x00"))
+	s.context, s.vectors = m.Context, slices.Clone(bytes.TrimRight(m.Vectors[:], "\x00"))
 	s.mask = ask[SignalSet](h, syscall.SYS_RT_SIGPROCMASK, setSignalMask, 0, agentBuffer, signalSetSize)
 	s.signalStack = ask[[3]uint64](h, syscall.SYS_SIGALTSTACK, 0, agentBuffer)
-	s.fs = ask[uint64](h, syscall.SYS_ARCH_PRCTL, getFS, agentBuffer)
-	s.gs = ask[uint64](h, syscall.SYS_ARCH_PRCTL, getGS, agentBuffer)
+	for i, b := range arch.Bases {
+		s.bases[i] = ask[uint64](h, b.Get.Number, b.Get.Args[0], agentBuffer)
+	}
 	s.pending = h.takePending("SigPnd")
 	return s, h
 }
@@ -57,14 +59,14 @@ func (h *held) takePending(field string) (all []SignalInfo) {
 		if h.readSignals(map[string]*SignalSet{field: &w.set}); w.set == 0 {
 			break
 		}
-		copy(h.Process.group.agent().buffer[:], bytesOf(&w))
+		copy(h.Process.group.agent().Buffer[:], bytesOf(&w))
 		all = append(all, ask[SignalInfo](h, syscall.SYS_RT_SIGTIMEDWAIT, setAt, agentBuffer, timeoutAt, signalSetSize))
 	}
 	return all
 }
 
 // prepare gives a new thread what the kernel keeps of the saved one. Each call is a trap, so it leaves out what the thread has
-// already: its FS, the mask and GS of the template's thread, and no signal stack unless it is the copy of that one.
+// already: its thread pointer, the mask and other bases of the template's thread, and no signal stack unless it is the copy of that one.
 func (s *threadState) prepare(h *held, parent *threadState) {
 	if s.mask != parent.mask {
 		tell(h, s.mask, syscall.SYS_RT_SIGPROCMASK, setSignalMask, agentBuffer, 0, signalSetSize)
@@ -72,8 +74,10 @@ func (s *threadState) prepare(h *held, parent *threadState) {
 	if size := s.signalStack[2]; size != 0 {
 		tell(h, s.signalStack, syscall.SYS_SIGALTSTACK, agentBuffer, 0)
 	}
-	if s.gs != parent.gs {
-		h.call(syscall.SYS_ARCH_PRCTL, setGS, s.gs)
+	for i, b := range arch.Bases {
+		if i > 0 && s.bases[i] != parent.bases[i] {
+			h.call(b.Set.Number, b.Set.Args[0], s.bases[i])
+		}
 	}
 	h.call(syscall.SYS_SET_ROBUST_LIST, s.robustList, robustListSize)
 	for _, info := range s.pending {
@@ -87,14 +91,15 @@ func (s *threadState) release(h *held) error {
 		return h.err
 	}
 	m, was := h.Process.group.agent(), &s.thread
-	m.context = s.context
-	clear(m.vectors[copy(m.vectors[:], s.vectors):])
-	if err := h.Return(leaveAgent); err != nil {
+	m.Context = s.context
+	clear(m.Vectors[copy(m.Vectors[:], s.vectors):])
+	if err := h.leadFrom(was.pc, arch.Lead{Code: arch.Reentry(was.stop()), Answer: leaveAgent}); err != nil {
 		return err
 	}
-	if h.Call != was.Call || h.pc != was.pc {
-		return fmt.Errorf("a thread has stopped in system call %d, and was saved in %d", h.Number, was.Number)
+	if h.stop() != was.stop() {
+		return fmt.Errorf("a thread has stopped in system call %d, and was saved in %d", h.number, was.number)
 	}
-	h.fork, h.clears, h.parks, h.loopSteps = was.fork, was.clears, was.parks, was.loopSteps
+	h.Number, h.fork, h.clears = was.Number, was.fork, was.clears
+	h.parks, h.loopSteps, h.parkedWith = was.parks, was.loopSteps, was.parkedWith
 	return nil
 }

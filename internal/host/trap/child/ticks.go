@@ -9,17 +9,12 @@ import (
 	"go/version"
 	"sync"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
 // Before 1.22, Go seeds the order of maps and of select from the processor's time stamp counter, which no filter can trap.
 // Distributions ship such programs for years, so their runtime is patched to read zero.
-
-// tickReads are the forms of the runtime's cputicks, each with the code that replaces its beginning.
-var tickReads = []struct{ code, zero []byte }{
-	{[]byte{0x0f, 0x01, 0xf9, 0x48, 0xc1, 0xe2, 0x20, 0x48, 0x01, 0xd0}, []byte{0x31, 0xc0, 0x99}},                         // RDTSCP, SHL, ADD: XOR AX, AX; CDQ
-	{[]byte{0x0f, 0xae, 0xf0, 0x0f, 0xae, 0xe8, 0x0f, 0x31, 0xeb}, []byte{0x31, 0xc0, 0x99, 0x0f, 0x1f, 0x44, 0x00, 0x00}}, // fences, RDTSC, JMP: the same, NOP
-	{[]byte{0x0f, 0x31, 0x48, 0xc1, 0xe2, 0x20, 0x48, 0x01, 0xd0}, []byte{0x31, 0xc0, 0x48, 0x99, 0x66, 0x90}},             // RDTSC, SHL, ADD: XOR AX, AX; CQO; NOP
-}
 
 // edit is code for an address, which counts from the entry point.
 type edit struct {
@@ -69,9 +64,9 @@ func findTickReads(executable string) (edits []edit) {
 		return nil
 	}
 	text, _ := section.Data() // without it nothing is found
-	for _, read := range tickReads {
-		if at := bytes.Index(text, read.code); at >= 0 {
-			edits = append(edits, edit{section.Addr + uint64(at) - f.Entry, read.zero})
+	for _, read := range arch.OldGoTicks {
+		if at := bytes.Index(text, read.Old); at >= 0 {
+			edits = append(edits, edit{section.Addr + uint64(at) - f.Entry, read.New})
 		}
 	}
 	return edits

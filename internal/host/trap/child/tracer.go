@@ -6,15 +6,16 @@ import (
 	"runtime"
 	"syscall"
 	"unsafe"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
 // Requests of ptrace that package syscall lacks.
 const (
-	ptraceGetRegisterSet = 0x4204
-	ptraceSeize          = 0x4206
-	ptraceInterrupt      = 0x4207
-	ptraceGetSignalMask  = 0x420a
-	ptraceSetSignalMask  = 0x420b
+	ptraceSeize         = 0x4206
+	ptraceInterrupt     = 0x4207
+	ptraceGetSignalMask = 0x420a
+	ptraceSetSignalMask = 0x420b
 )
 
 // tracer is attached to a thread with ptrace, for a moment. None outlives the call of this package that made it.
@@ -103,50 +104,17 @@ func (r *tracer) unblockTraps() (undo func()) {
 	return func() { r.request(ptraceSetSignalMask, 8, unsafe.Pointer(&mask)) }
 }
 
-type registers = syscall.PtraceRegs
+// tracee returns the thread for package arch. Its id changes in execve.
+func (r *tracer) tracee() arch.Tracee {
+	return arch.Tracee{ID: r.thread.tid, Memory: r.thread, Step: r.step}
+}
 
-func (r *tracer) registers() (all registers) {
-	const trapFlag, resumeFlag = 1 << 8, 1 << 16 // they depend on how the thread was stopped
-	r.request(syscall.PTRACE_GETREGS, 0, unsafe.Pointer(&all))
-	all.Eflags &^= trapFlag | resumeFlag
+func (r *tracer) registers() arch.Registers {
+	all, _ := r.tracee().Registers()
 	return all
 }
 
-// vectorRegisters returns what XSAVE stores.
-func (r *tracer) vectorRegisters() []byte {
-	const extendedState = 0x202
-	b := make([]byte, 4*pageSize)
-	area := syscall.Iovec{Base: &b[0], Len: uint64(len(b))}
-	r.request(ptraceGetRegisterSet, extendedState, unsafe.Pointer(&area))
-	return b
-}
-
-// watch has the processor note accesses to up to four aligned words, and no longer to others.
-func (r *tracer) watch(words []uint64) bool {
-	const enabled, anyAccessOfEightBytes = 1, 0b1011
-	var control uint64
-	ok := r.setDebugRegister(debugControl, 0)
-	for i, address := range words {
-		ok = ok && r.setDebugRegister(uintptr(i), address)
-		control |= enabled<<(2*i) | anyAccessOfEightBytes<<(16+4*i)
-	}
-	return ok && r.setDebugRegister(debugControl, control)
-}
-
-// accessed has a bit for each watched word that the last step has accessed.
-func (r *tracer) accessed() uint64 {
-	var status uint64
-	r.request(syscall.PTRACE_PEEKUSR, debugRegisters+8*debugStatus, unsafe.Pointer(&status))
-	return status & (1<<watchedWords - 1)
-}
-
-const (
-	debugRegisters            = 848 // their offset in struct user
-	debugStatus, debugControl = 6, 7
-	watchedWords              = 4
-)
-
-func (r *tracer) setDebugRegister(n uintptr, value uint64) bool {
-	_, _, errno := syscall.RawSyscall6(syscall.SYS_PTRACE, syscall.PTRACE_POKEUSR, uintptr(r.thread.tid), debugRegisters+8*n, uintptr(value), 0, 0)
-	return errno == 0
+func (r *tracer) isStopped() bool {
+	_, ok := r.tracee().Registers()
+	return ok
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 // JVM is a JVM that a process is about to start. Its Path, Args, Env and WorkDir are as the simulated host has them.
@@ -74,7 +76,8 @@ var releaseLine = regexp.MustCompile(`(?m)^JAVA_VERSION="?(?:1\.)?(\d+)`)
 // version returns the feature release of the JVM, such as 8 or 17, or 0 if the binary belongs to no JDK. Not every JDK has the
 // file release, but each keeps its library in a place that changed with Java 9.
 func (j *JVM) version() int {
-	if exists(j.inHome("lib/amd64/server/libjvm.so")) || exists(j.inHome("jre/lib/amd64/server/libjvm.so")) {
+	const inJava8 = "lib/" + abi.JavaArch + "/server/libjvm.so"
+	if exists(j.inHome(inJava8)) || exists(j.inHome("jre/"+inJava8)) {
 		return 8
 	}
 	if !exists(j.inHome("lib/server/libjvm.so")) {

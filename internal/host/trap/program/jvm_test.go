@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 func writeFiles(t *testing.T, dir string, files map[string]string) {
@@ -22,7 +24,7 @@ func writeFiles(t *testing.T, dir string, files map[string]string) {
 func jvmOf(t *testing.T, version, command string, env ...string) *JVM {
 	home, library := t.TempDir(), "lib/server/libjvm.so"
 	if strings.HasPrefix(version, "1.8") {
-		library = "jre/lib/amd64/server/libjvm.so"
+		library = "jre/lib/" + abi.JavaArch + "/server/libjvm.so"
 	}
 	writeFiles(t, home, map[string]string{library: "", "release": `JAVA_VERSION="` + version + `"`})
 	args := strings.Fields(command)

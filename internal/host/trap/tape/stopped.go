@@ -30,6 +30,15 @@ func (t *Thread) Write(address uint64, b []byte) (ok bool) {
 	return ok
 }
 
+// WriteCode is Write for instructions.
+func (t *Thread) WriteCode(address uint64, code []byte) (ok bool) {
+	if t.session.ask("write code", t.number, address, t.session.sumOfBytes(code)) {
+		ok = t.real.WriteCode(address, code)
+	}
+	keep(t.session, &ok)
+	return ok
+}
+
 // Load reads a value that has no pointers.
 func Load[T comparable](t *Thread, address uint64) (v T, ok bool) {
 	ok = t.Read(address, bytesOf(&v))

@@ -2,16 +2,9 @@ package rewrite
 
 import (
 	"bytes"
-	"debug/elf"
 	"encoding/binary"
 	"slices"
-
-	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/symbols"
 )
-
-// polls are the functions of Go's runtime with which a goroutine looks at what other goroutines have done. Select and the
-// iteration of a map draw random numbers, so a loop around them never returns to an earlier state.
-var polls = []string{"runtime.selectgo", "runtime.chanrecv", "runtime.chansend", "runtime.mapiterinit", "runtime.mapIterStart"}
 
 // stackChecks are the ways in which a Go function begins that can be preempted. No flag is live there, nothing is stored
 // below the stack pointer, and no jump leads into the check.
@@ -22,19 +15,8 @@ var stackChecks = [][]byte{
 	{0x64, 0x48, 0x8b, 0x0c, 0x25}, // MOVQ (TLS), CX, before Go 1.17
 }
 
-// addPolls makes each poll of a Go program call Functions.Poll first.
-func (p *Plan) addPolls(content []byte) {
-	f, err := symbols.Open(content)
-	if err != nil || f.Machine != elf.EM_X86_64 || f.Go == nil {
-		return
-	}
-	text := p.locate(f.File, content)
-	for _, name := range polls {
-		if function := f.Go.LookupFunc(name); function != nil {
-			p.addPoll(part(text, function.Entry-p.Start, 2*longest), function.Entry)
-		}
-	}
-}
+// pollSize is how much of a function addPoll needs.
+const pollSize = 2 * longest
 
 func (p *Plan) addPoll(code []byte, address uint64) {
 	if !slices.ContainsFunc(stackChecks, func(check []byte) bool { return bytes.HasPrefix(code, check) }) {

@@ -3,9 +3,11 @@ package rewrite
 import (
 	"bytes"
 	"debug/elf"
-	"encoding/binary"
 	"slices"
 )
+
+// Names says which instructions are replaced.
+const Names = "rdtsc or rdrand"
 
 // The instructions that are replaced.
 const (
@@ -33,43 +35,11 @@ func (in instruction) name() string {
 	return rdseed
 }
 
-// Plan is how the code of one file is rewritten. Its addresses are those of the file.
-type Plan struct {
-	// Left names the instructions of which there is at least one that cannot be replaced.
-	Left []string
-	// Entry is the entry point, and Lowest the address of the first segment.
-	Entry, Lowest uint64
-	// Start and End bound the executable segment, and Offset is where it starts in the file.
-	Start, End, Offset uint64
-
-	options Options
-	sites   []site
-}
-
-// Options select what is rewritten beside the counter and the random numbers.
-type Options struct {
-	CountsPolls bool // see addPolls
-	HidesCore   bool // rdpid and cpuid answer as on the first core
-}
-
 // site is an instruction that is replaced, with as many of the following ones as a jump needs room.
 type site struct {
 	address   uint64
 	displaced []instruction
 	polls     bool // it is the entry of one of the polls, and no instruction is replaced
-}
-
-// Empty reports whether nothing is to be replaced.
-func (p *Plan) Empty() bool { return len(p.sites) == 0 }
-
-// Find returns the plan for a file, which keeps no reference to the content. It is empty unless that is an ELF file for x86-64.
-func Find(content []byte, o Options) *Plan {
-	p := &Plan{options: o}
-	p.addInstructions(content)
-	if o.CountsPolls {
-		p.addPolls(content)
-	}
-	return p
 }
 
 func (p *Plan) decode(code []byte) (instruction, bool) {
@@ -78,12 +48,7 @@ func (p *Plan) decode(code []byte) (instruction, bool) {
 	return in, ok
 }
 
-func (p *Plan) addInstructions(content []byte) {
-	f, err := elf.NewFile(bytes.NewReader(content))
-	if err != nil || f.Machine != elf.EM_X86_64 {
-		return
-	}
-	text := p.locate(f, content)
+func (p *Plan) addInstructions(f *elf.File, content, text []byte) {
 	frames := f.Section(".eh_frame")
 	if frames == nil {
 		return
@@ -94,31 +59,6 @@ func (p *Plan) addInstructions(content []byte) {
 			p.addFunction(text[from-p.Start:to-p.Start], from)
 		}
 	}
-	slices.Sort(p.Left)
-	p.Left = slices.Compact(p.Left)
-}
-
-// part is nil if the file is too short.
-func part(content []byte, offset, size uint64) []byte {
-	if offset > uint64(len(content)) || size > uint64(len(content))-offset {
-		return nil
-	}
-	return content[offset : offset+size]
-}
-
-// locate notes the addresses of the file, and returns its largest executable segment.
-func (p *Plan) locate(f *elf.File, content []byte) (text []byte) {
-	p.Entry, p.Lowest = f.Entry, ^uint64(0)
-	for _, s := range f.Progs {
-		if s.Type != elf.PT_LOAD {
-			continue
-		}
-		p.Lowest = min(p.Lowest, s.Vaddr)
-		if code := part(content, s.Off, s.Filesz); s.Flags&elf.PF_X != 0 && len(code) > len(text) {
-			text, p.Start, p.End, p.Offset = code, s.Vaddr, s.Vaddr+s.Filesz, s.Off
-		}
-	}
-	return text
 }
 
 // suspectsIn returns the addresses, in order, of bytes that look like one of the instructions. Most are parts of others.
@@ -137,21 +77,6 @@ func suspectsIn(text []byte, start uint64) (all []uint64) {
 	}
 	slices.Sort(all)
 	return all
-}
-
-// functions yields the bounds in the frame descriptions of .eh_frame, as every linker for x86-64 encodes them.
-func functions(frames []byte, address uint64) func(yield func(from, to uint64) bool) {
-	const headerSize = 16 // the length, the distance to the common entry or 0 for such an entry, the start and the size
-	word := binary.LittleEndian.Uint32
-	return func(yield func(from, to uint64) bool) {
-		for at := uint64(0); at+headerSize <= uint64(len(frames)); at += 4 + uint64(word(frames[at:])) {
-			from := address + at + 8 + uint64(int32(word(frames[at+8:])))
-			to := from + uint64(word(frames[at+12:]))
-			if word(frames[at:]) == 0 || word(frames[at+4:]) != 0 && from < to && !yield(from, to) {
-				return
-			}
-		}
-	}
 }
 
 // hasNamed reports whether the code has one of the instructions. Most suspected functions have none, and some are very long.

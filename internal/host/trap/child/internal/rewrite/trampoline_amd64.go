@@ -11,21 +11,16 @@ const (
 	opCall, opJump, opShortJump, opReturn, opIndirect = 0xe8, 0xe9, 0xeb, 0xc3, 0xff
 )
 
-// Functions are the addresses of the code that stands in for the instructions. It must change no register but its results.
-type Functions struct {
-	Ticks  uint64 // returns what rdtsc does
-	Random uint64 // stores 64 bits above its return address, and sets the flags as rdrand does
-	Poll   uint64 // has no result, and may change the flags
+// Place returns where to ask for an area of a size: just below the file.
+func (p *Plan) Place(bias, size uint64, _ func() (maps []byte)) uint64 {
+	return (p.Lowest+bias)&^(pageSize-1) - size
 }
 
-// Edit is code for an address.
-type Edit struct {
-	Address uint64
-	Code    []byte
+// Reaches reports whether trampolines can be in an area.
+func (p *Plan) Reaches(bias, area uint64) bool {
+	const reach = 1 << 30 // half of what a jump has, as a displaced instruction may refer to the file's data
+	return max(area, p.End+bias)-min(area, p.Start+bias) <= reach
 }
-
-// Size is how many bytes the trampolines take.
-func (p *Plan) Size() uint64 { return uint64(len(p.Code(0, 0, Functions{})[0].Code)) }
 
 // Code returns the trampolines, for an area within 2 GiB of the code, and then the jumps to them. Bias is what the loader has
 // added to the addresses of the file.

@@ -16,7 +16,7 @@
 // launcher makes the system calls of a table, whose rows have a number and five arguments. If one fails, the exit code is
 // its error number.
 TEXT launcher<>(SB), NOSPLIT|NOFRAME, $0
-	MOVQ $const_launcherTable, BX
+	MOVQ $const_LauncherTable, BX
 
 next:
 	MOVQ 0(BX), AX
@@ -51,11 +51,11 @@ TEXT mapClock<>(SB), NOSPLIT|NOFRAME, $0
 	PUSHQ R10
 	PUSHQ R8
 	PUSHQ R9
-	MOVQ  $const_clockCode, DI
-	MOVL  $const_clockSize, SI
+	MOVQ  $const_ClockCode, DI
+	MOVL  $const_ClockSize, SI
 	MOVL  $7, DX              // PROT_READ | PROT_WRITE | PROT_EXEC
 	MOVL  $0x100001, R10      // MAP_SHARED | MAP_FIXED_NOREPLACE
-	MOVL  $const_clockFD, R8
+	MOVL  $const_ClockFD, R8
 	XORL  R9, R9
 	MOVL  $SYS_mmap, AX
 	SYSCALL
@@ -81,7 +81,7 @@ TEXT substitute<>(SB), NOSPLIT|NOFRAME, $0
 	PUSHQ R10
 	PUSHQ R8
 	PUSHQ R9
-	MOVQ  $(const_clockData+Clock_substitute), CX
+	MOVQ  $(const_ClockData+Clock_substitute), CX
 	MOVQ  (Call_Args+0)(CX), DI
 	MOVQ  (Call_Args+8)(CX), SI
 	MOVQ  (Call_Args+16)(CX), DX
@@ -107,7 +107,7 @@ TEXT park<>(SB), NOSPLIT|NOFRAME, $0
 	PUSHQ AX
 	PUSHQ CX
 	PUSHQ R11
-	MOVQ  $const_clockData, AX
+	MOVQ  $const_ClockData, AX
 	MOVQ  Clock_resume(AX), AX
 	MOVQ  AX, 24(SP)
 	MOVL  $SYS_sched_yield, AX
@@ -121,7 +121,7 @@ TEXT park<>(SB), NOSPLIT|NOFRAME, $0
 // poll counts a poll of a Go program, and sleeps if there have been enough. It changes only the flags.
 TEXT poll<>(SB), NOSPLIT|NOFRAME, $0
 	PUSHQ AX
-	MOVQ  $const_clockData, AX
+	MOVQ  $const_ClockData, AX
 	INCQ  Clock_polls(AX)
 	CMPQ  Clock_polls(AX), $const_pollsPerPause
 	JB    done
@@ -158,7 +158,7 @@ TEXT interject<>(SB), NOSPLIT|NOFRAME, $0
 	PUSHQ R10
 	PUSHQ R8
 	PUSHQ R9
-	MOVQ  $(const_clockData+Clock_interjected), CX
+	MOVQ  $(const_ClockData+Clock_interjected), CX
 	MOVL  Call_Number(CX), AX
 	MOVQ  (Call_Args+0)(CX), DI
 	MOVQ  (Call_Args+8)(CX), SI
@@ -167,7 +167,7 @@ TEXT interject<>(SB), NOSPLIT|NOFRAME, $0
 	MOVQ  (Call_Args+32)(CX), R8
 	MOVQ  (Call_Args+40)(CX), R9
 	SYSCALL
-	MOVQ  $const_clockData, CX
+	MOVQ  $const_ClockData, CX
 	MOVQ  AX, Clock_result(CX)
 	POPQ  R9
 	POPQ  R8
@@ -184,15 +184,15 @@ TEXT interject<>(SB), NOSPLIT|NOFRAME, $0
 // fork calls clone with the arguments of the clock page, and goes on as report does, in the caller and in the new process.
 // It cannot use the stack, which these may share.
 TEXT fork<>(SB), NOSPLIT|NOFRAME, $0
-	MOVQ $(const_clockData+Clock_fork), CX
-	MOVQ forkCall_flags(CX), DI
-	MOVQ forkCall_stack(CX), SI
+	MOVQ $(const_ClockData+Clock_fork), CX
+	MOVQ Fork_flags(CX), DI
+	MOVQ Fork_stack(CX), SI
 	MOVL $SYS_clone, AX
 	SYSCALL
-	MOVQ $(const_clockData+Clock_fork), CX
-	MOVQ forkCall_di(CX), DI
-	MOVQ forkCall_si(CX), SI
-	MOVQ forkCall_instruction(CX), CX
+	MOVQ $(const_ClockData+Clock_fork), CX
+	MOVQ Fork_di(CX), DI
+	MOVQ Fork_si(CX), SI
+	MOVQ Fork_instruction(CX), CX
 	ORL  $const_reportBit, AX
 	JMP  CX
 
@@ -201,19 +201,19 @@ TEXT fork<>(SB), NOSPLIT|NOFRAME, $0
 	do(BX, 0); do(DX, 8); do(SI, 16); do(DI, 24); do(BP, 32); do(SP, 40); do(R8, 48); \
 	do(R9, 56); do(R10, 64); do(R12, 72); do(R13, 80); do(R14, 88); do(R15, 96)
 
-#define SAVE(register, at) MOVQ register, (context_general+at)(R11)
-#define LOAD(register, at) MOVQ (context_general+at)(R11), register
+#define SAVE(register, at) MOVQ register, (Context_general+at)(R11)
+#define LOAD(register, at) MOVQ (Context_general+at)(R11), register
 
 // save stores the registers of a thread in the agent's memory, and enters the agent.
 TEXT save<>(SB), NOSPLIT|NOFRAME, $0
-	MOVQ    $const_agentData, R11
+	MOVQ    $const_ScratchAddress, R11
 	EACH(SAVE)
-	LEAQ    (context_flags+8)(R11), SP
+	LEAQ    (Context_flags+8)(R11), SP
 	PUSHFQ
 	MOVL    $-1, AX                      // all state that the processor has
 	MOVL    AX, DX
-	XSAVE64 agentMemory_vectors(R11)
-	MOVQ    $const_agentCode, AX
+	XSAVE64 AgentMemory_Vectors(R11)
+	MOVQ    $const_AgentCode, AX
 	JMP     AX
 
 // agent stops in gettid, whose first argument is the result of the previous request. If that returns 1, it makes the requested
@@ -223,10 +223,10 @@ next:
 	MOVQ AX, DI
 	MOVL $SYS_gettid, AX
 	SYSCALL
-	MOVQ $const_agentData, R11
+	MOVQ $const_ScratchAddress, R11
 	TESTL AX, AX
 	JZ   leave
-	LEAQ agentMemory_request(R11), CX
+	LEAQ AgentMemory_Request(R11), CX
 	MOVL Call_Number(CX), AX
 	MOVQ (Call_Args+0)(CX), DI
 	MOVQ (Call_Args+8)(CX), SI
@@ -239,17 +239,17 @@ next:
 leave:
 	MOVL     $-1, AX
 	MOVL     AX, DX
-	XRSTOR64 agentMemory_vectors(R11)
-	LEAQ     context_flags(R11), SP
+	XRSTOR64 AgentMemory_Vectors(R11)
+	LEAQ     Context_flags(R11), SP
 	POPFQ
 	EACH(LOAD)
-	MOVQ     context_number(R11), AX
-	MOVQ     context_instruction(R11), CX
+	MOVQ     Context_number(R11), AX
+	MOVQ     Context_instruction(R11), CX
 	JMP      CX
 
 // NEXT leaves the clock page in CX, and in AX what Clock.Read would return.
 #define NEXT \
-	MOVQ  $const_clockData, CX;    \
+	MOVQ  $const_ClockData, CX;    \
 	MOVQ  $const_jitterFactor, AX; \
 	IMULQ Clock_Now(CX), AX;       \
 	SHRQ  $32, AX;                 \
@@ -289,7 +289,7 @@ done:
 TEXT random<>(SB), NOSPLIT|NOFRAME, $0
 	PUSHQ AX
 	PUSHQ CX
-	MOVQ  $const_clockData, CX
+	MOVQ  $const_ClockData, CX
 	MOVQ  $0x9e3779b97f4a7c15, AX
 	ADDQ  Clock_Random(CX), AX
 	MOVQ  AX, Clock_Random(CX)
