@@ -1,4 +1,4 @@
-//go:build linux && amd64
+//go:build linux && (amd64 || arm64)
 
 package trap
 
@@ -22,7 +22,7 @@ const callsPage = "../../../docs/reference/system-calls.md"
 
 const callsIntroduction = `# System calls
 
-What a [real process](../programs.md) gets for each system call of linux/amd64. A newer call is refused.
+What a [real process](../programs.md) gets for each system call. arm64 lacks the oldest, such as ` + "`open`" + `. A newer call is refused.
 ` + "`make docs`" + ` generates this page from [the table of calls](../../internal/host/trap/calltable.go).
 `
 

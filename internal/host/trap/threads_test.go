@@ -1,4 +1,4 @@
-//go:build linux && amd64
+//go:build linux && (amd64 || arm64)
 
 package trap_test
 
@@ -50,8 +50,12 @@ func TestThreadsInC(t *testing.T) {
 		assert.Equal(t, "2", run(t, 1, binary, "work_beside_yields"), "tenths of a second of virtual time")
 	})
 	t.Run("a loop that counts does so deterministically", func(t *testing.T) {
-		onLinux(t, "spin_and_count")
-		assert.Equal(t, run(t, 1, binary, "spin_and_count"), run(t, 1, binary, "spin_and_count"))
+		for _, name := range countingLoops {
+			onLinux(t, name)
+			first := run(t, 1, binary, name)
+			assert.Regexp(t, `^\d{11,} [1-9]\d*$`, first, name)
+			assert.Equal(t, first, run(t, 1, binary, name), name)
+		}
 	})
 	t.Run("the seed decides what the processor returns", func(t *testing.T) {
 		assert.Regexp(t, "^1 1 ", onLinux(t, "processor"))
@@ -64,7 +68,7 @@ func TestThreadsInC(t *testing.T) {
 		w := newWorld(t, 1)
 		w.start(binary, "unmovable")
 		w.pass(time.Second)
-		assert.Contains(t, fmt.Sprint(w.inputs), "has the instruction rdtsc in "+binary)
+		assert.Contains(t, fmt.Sprint(w.inputs), "has the instruction "+counterInstruction+" in "+binary)
 	})
 }
 

@@ -1,4 +1,4 @@
-//go:build !linux || !amd64
+//go:build !linux || !(amd64 || arm64)
 
 package trap
 
@@ -12,7 +12,7 @@ import (
 
 // Available says why programs cannot run as real processes here.
 func Available() error {
-	return errors.New("programs run as real processes on linux/amd64 only, and this is " + runtime.GOOS + "/" + runtime.GOARCH +
+	return errors.New("programs run as real processes on linux/amd64 and linux/arm64 only, and this is " + runtime.GOOS + "/" + runtime.GOARCH +
 		"; here, replay --real runs a saved plan without the simulator")
 }
 

@@ -1,4 +1,4 @@
-//go:build linux && amd64
+//go:build linux && (amd64 || arm64)
 
 package trap_test
 
@@ -18,5 +18,5 @@ func TestTheRealUserAndCoreAreHidden(t *testing.T) {
 	binary := filepath.Join(t.TempDir(), "machine")
 	out, err := exec.Command("cc", "-O1", "-o", binary, "testdata/machine.c").CombinedOutput()
 	require.NoError(t, err, "%s", out)
-	assert.Equal(t, "core 0 apic 0 sse2 1 user 65534 stack 4096 capabilities 1 -1", run(t, 1, binary))
+	assert.Equal(t, shownMachine, run(t, 1, binary))
 }

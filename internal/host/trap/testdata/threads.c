@@ -13,6 +13,12 @@
 #include <time.h>
 #include <unistd.h>
 
+#ifdef __aarch64__
+#include "threads_arm64.h"
+#else
+#include "threads_amd64.h"
+#endif
+
 static pthread_t start(void *(*f)(void *)) {
 	pthread_t t;
 	pthread_create(&t, 0, f, 0);
@@ -88,11 +94,12 @@ static void spin_and_count(void) {
 	printf("%ld %ld\n", laps, now(CLOCK_MONOTONIC));
 }
 
-// The registers repeat as in spin_and_count, but the loop reads its counter.
-static void count_in_memory(void) {
-	long n = 0;
-	__asm__ volatile("1: addq $1, %0; cmpq $300000000, %0; jl 1b" : "+m"(n));
-	printf("%ld\n", n);
+// Each lap loads its counters, adds to them and stores them, without an atomic instruction.
+static void spin_and_count_plainly(void) {
+	static volatile long once, thrice;
+	start(set_ready);
+	while (!ready) once++, thrice += 3;
+	printf("%ld %d\n", once, thrice == 3 * once);
 }
 
 static void calibrate(void) {
@@ -271,19 +278,6 @@ static void timers(void) {
 	printf("%d\n", now(CLOCK_REALTIME) >= at);
 }
 
-static void processor(void) {
-	unsigned long wide, before = __builtin_ia32_rdtsc();
-	register unsigned long narrow __asm__("r9") = -1;
-	unsigned char ok;
-	usleep(1000);
-	__asm__ volatile("rdrand %0; setc %1; rdrand %k2; nop" : "=&r"(wide), "=&q"(ok), "+r"(narrow));
-	unsigned long low = narrow;
-	while (__builtin_ia32_rdtsc() - before < 20000000) {}
-	printf("%d %d %lx %lx %llu\n", ok, low >> 32 == 0, wide, low, __builtin_ia32_rdtsc());
-}
-
-static void unmovable(void) { __asm__ volatile("jmp 1f; rdtsc; 1: nop; nop; nop" ::: "rax", "rdx"); }
-
 int main(int argc, char **argv) {
 #define PROGRAM(f) if (argc == 2 && !strcmp(argv[1], #f)) return f(), 0
 	PROGRAM(spin);
@@ -292,6 +286,7 @@ int main(int argc, char **argv) {
 	PROGRAM(work_beside_yields);
 	PROGRAM(spin_until_signal);
 	PROGRAM(spin_and_count);
+	PROGRAM(spin_and_count_plainly);
 	PROGRAM(count_in_memory);
 	PROGRAM(calibrate);
 	PROGRAM(processor_time);
