@@ -261,6 +261,9 @@ type logPrivate = private.Field[struct {
 	LookedAt []string
 	// DeclaringServer names a server whose views, registrations or leadership were not recorded, if there is one.
 	DeclaringServer string
+	// FailedLogs has the text of each TestFailed fact of a Go client that is a real process, and RaceLog their data races.
+	FailedLogs []string
+	RaceLog    string
 }]
 
 // Handle finds an operation that has been called and may yet return.

@@ -78,7 +78,8 @@ func settingOf(f Finding) *setting {
 	if s.custom {
 		s.serverRoles = f.Outcome.Processes.Servers
 	}
-	s.processes = f.Outcome.Tier == "process" || s.custom && f.Outcome.Calls > 0
+	ofGoTest := f.Outcome.Settings["processes"] != "" // its clients begin and end as those in a bubble do
+	s.processes = f.Outcome.Tier == "process" && !ofGoTest || s.custom && f.Outcome.Calls > 0
 	return s
 }
 

@@ -232,7 +232,8 @@ func (s *Scenario) drawRoot(kind systemKind, p *Plan, key rng.Key) {
 	p.Root.FixedBoots = kind.apache != nil
 	// Operations are the plan's own from the first, and clients can race on a volume without connecting.
 	startsGuests := kind.guestClients || s.startsServersLate(p)
-	if startsGuests && s.Ops == nil && len(s.Workloads) == 0 && !s.hasVolumes() && !kind.guests.HasInProcess() {
+	startsAlike := s.Ops == nil || private.Of(s).HasGoProcesses() // those get their operations after the snapshot
+	if startsGuests && startsAlike && len(s.Workloads) == 0 && !s.hasVolumes() && !kind.guests.HasInProcess() {
 		p.Root.Clients = clock.Span(clientStartup)
 	}
 }

@@ -31,10 +31,16 @@ type moduleMethods struct {
 	// FirstPlan, if set, answers for Draw. A hunt gives a strategy the plans that its own seeds begin with.
 	FirstPlan func(seed uint64) *Plan
 
+	// GoFailures is set if the clients are real processes of a Go test. It returns the failed assertions and data races of a run.
+	GoFailures func(*history.Log) *outcome.Finding
+
 	added  patterns.Story // the Story as AddStory alone would have made it
 	limits *limits        // of the searches; see Within
 	moves  bool           // MoveServers was called
 }
+
+// HasGoProcesses reports whether the clients are real processes of a Go test.
+func (m moduleMethods) HasGoProcesses() bool { return m.GoFailures != nil }
 
 // Restrict is Scenario.restrict.
 func (moduleMethods) Restrict(s *Scenario, p *Plan) { s.restrict(p) }

@@ -52,7 +52,7 @@ func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	s, p := set.scenario, set.plan
 	run.Seed, run.Rules, run.Strict = p.Seed, p.rules(), private.Of(s).Settings.Strict
 	run.Checkers, run.NeedData = set.All(), set.needData
-	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands
+	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands || private.Of(s).HasGoProcesses()
 	run.Tests = set.scenario.testClients(set.plan)
 	run.Beyond, run.Lasting = p.Beyond, len(p.Lasting) > 0
 	run.BrokenChecker = s.brokenSource() != nil

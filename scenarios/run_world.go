@@ -30,7 +30,7 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 		Session: s.Session, Settle: s.Settle, Backoff: s.backoff(p), DefaultSettle: s.hasDefaultSettle(), AtEnd: s.AtEnd, AllChecks: s.AllChecks,
 		GuestChecks: resolved.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
 	}
-	r.View, r.Ensemble = v, s.observedEnsemble(p)
+	r.View, r.Ensemble, r.GoClients = v, s.observedEnsemble(p), private.Of(s).HasGoProcesses()
 	r.Names, r.LongestSession, r.Quorum = s.serverNames(p), s.longestSession(p), s.quorum(p)
 	r.Stock = resolved.Stock{Refusals: p.Knobs.StockWarnings, ShortSessions: p.Knobs.StockWarnings && p.Knobs.MinSession == 0}
 	r.Startup.ServersStartLate, r.Startup.EarlyRoles = s.startsServersLate(p), p.EarlyRoles
@@ -39,7 +39,7 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	if r.GuestChecks.Converge > 0 && !p.GuestServers { // the test has chosen it for outages of seconds
 		r.GuestChecks.Converge += 2 * r.Backoff
 	}
-	if !s.HasInProcessGuests() && !p.rules().FixedPropertyTimes {
+	if !s.HasInProcessGuests() && !r.GoClients && !p.rules().FixedPropertyTimes {
 		r.GuestChecks.LeastConverge = private.Of(s).Settings.Settle
 	}
 	if r.GuestChecks.LeastConverge > 0 && !p.rules().SettleHidesExpected {
@@ -250,7 +250,7 @@ func (s *Scenario) usualDuration(p *Plan) time.Duration {
 // processes names the processes of a plan for reports. It is nil if they have no roles.
 func (s *Scenario) processes(p *Plan) *outcome.Processes {
 	service := s.service()
-	if len(service.Roles)+len(s.Roles) == 0 {
+	if len(service.Roles)+len(s.Roles) == 0 || private.Of(s).HasGoProcesses() { // the user has not named their role
 		return nil
 	}
 	names := func(roles []Role, n int) (all []string) {

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/host/guestfs"
 	"github.com/zoobreak/zoobreak/internal/host/planned"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
@@ -30,7 +31,8 @@ func (s *Scenario) Admit(p *Plan) error {
 	if p.hasNoService() != (s.Service == noService) {
 		return errors.New("only one of the plan and the test has an ensemble (see --no-ensemble); if the test has changed, delete the plan")
 	}
-	if !s.HasInProcessGuests() && p.Schedule != (guest.Schedule{}) {
+	hasGoroutines := s.HasInProcessGuests() || private.Of(s).HasGoProcesses() // a test may have plans from before it had processes
+	if !hasGoroutines && p.Schedule != (guest.Schedule{}) {
 		return fmt.Errorf("schedule is %v, and scenario %s has no goroutines to order", p.Schedule, s.Name)
 	}
 	if len(s.Workloads) == 0 && (p.Knobs.Turns || p.Knobs.IllegalOneIn != 0) {
@@ -87,7 +89,7 @@ func (s *Scenario) admitKind(c fault.Clause) error {
 
 // admitOp says why the scenario's clients cannot carry out an operation, if they cannot.
 func (s *Scenario) admitOp(op workloads.Op) error {
-	if planned.IsOwn(op.Do) && s.clientKind(op.Client) == resolved.InProcess {
+	if planned.IsOwn(op.Do) && (s.clientKind(op.Client) == resolved.InProcess || private.Of(s).HasGoProcesses()) {
 		return nil
 	}
 	service := s.service()

@@ -63,11 +63,16 @@ func (a *assertions) monitor() *outcome.Finding {
 	if !failed {
 		return a.race
 	}
+	return withFailures(log, failures, a.race)
+}
+
+// withFailures returns the finding of a run whose test has failed. Race may be nil.
+func withFailures(log string, each []outcome.Finding, race *outcome.Finding) *outcome.Finding {
 	f := failedAssertion(log)
-	private.Of(&f).Repeats = failures
-	if a.race != nil {
-		f.Detail += "The run also has a data race:\n" + a.race.Detail
-		private.Of(&f).Repeats = append(failures, *a.race)
+	private.Of(&f).Repeats = each
+	if race != nil {
+		f.Detail += "The run also has a data race:\n" + race.Detail
+		private.Of(&f).Repeats = append(each, *race)
 	}
 	return &f
 }
@@ -101,25 +106,36 @@ func (a *assertions) poll() bool {
 	return a.noteFailure() || a.opaque && a.failed()
 }
 
-// noteFailure keeps what was logged together with a new failure. A failure also marks the root of all tests, which no program can
-// see, so resetting that mark shows the next one.
+// noteFailure keeps a new failure, and reports whether there is one.
 func (a *assertions) noteFailure() bool {
+	log, failed := a.takeFailure()
+	if failed {
+		a.failures = append(a.failures, oneFailure(log))
+	}
+	return failed
+}
+
+// takeFailure returns what was logged together with a new failure. A failure also marks the root of all tests, which no program
+// can see, so resetting that mark shows the next one.
+func (a *assertions) takeFailure() (log string, failed bool) {
 	from := a.polled
 	a.polled = len(a.readLog())
 	if !a.lineage[len(a.lineage)-1].TakeFailure() {
-		return false
+		return "", false
 	}
 	if from == a.polled { // it has logged earlier, and now calls t.Fail
 		from = a.quoted
 	}
-	log := a.log[from:]
+	a.quoted = a.polled
+	return a.log[from:], true
+}
+
+func oneFailure(log string) outcome.Finding {
 	f := failedAssertion(log)
 	if each := describeEach(log); len(each) > 1 {
 		f.Message, f.Assertion = strings.Join(each, "; "), nil
 	}
-	a.quoted = a.polled
-	a.failures = append(a.failures, outcome.Finding{Class: f.Class, Message: f.Message, Detail: f.Detail, Assertion: f.Assertion})
-	return true
+	return outcome.Finding{Class: f.Class, Message: f.Message, Detail: f.Detail, Assertion: f.Assertion}
 }
 
 func (a *assertions) failed() bool {

@@ -21,6 +21,9 @@ func (h *hunt) stopBefore(event string) {
 	if n < 2 {
 		h.t.Fatal("zootest: -zoobreak.break: there is nothing before event 1; name a later one")
 	}
+	if h.settings.Processes {
+		h.t.Fatal("zootest: -zoobreak.break stops clients that are in this process; with the setting processes, read the report's timeline instead")
+	}
 	var stacks string
 	out, _ := scenarios.Run(h.scenario, h.planToLookAt(), scenarios.Options{Until: n - 1, Trace: true, Judged: func(*outcome.Outcome) {
 		if guest.Traced() {

@@ -21,12 +21,12 @@ import (
 // A test cannot learn the directory in which go test was typed, so the command names the package by its import path, which
 // works anywhere in the module. The plan's file is relative to the package, where go test runs the test.
 func (h *hunt) replayCommand(plan string) cmdline.Command {
-	g := cmdline.GoTest{Build: thisBuild(), Test: h.t.Name(), Package: thisPackage(), Args: forwarded()}
+	g := cmdline.GoTest{Build: thisBuild(), Test: h.t.Name(), Package: thisPackage(), Args: withFlags(forwarded(), h.second.flags())}
 	if plan != inlineName {
 		g.Flags = []string{"-zoobreak.plan=" + filepath.ToSlash(plan)}
 	}
 	for _, e := range h.settings.ForReplay() {
-		if !given(e.Name) {
+		if !given(e.Name) && (h.second == nil || e.Name != processesSetting) {
 			g.Flags = append(g.Flags, "-zoobreak."+e.Name+"="+e.Value)
 		}
 	}

@@ -20,9 +20,13 @@ var goRelease = runtime.Version()
 // codeTally returns nil unless the test was built with -cover.
 func (h *hunt) codeTally() *codecov.Tally {
 	h.t.Helper()
+	const lost = "the hunt reports no coverage, and coverage guides no search"
 	wanted := h.settings.Cover || testing.CoverMode() != ""
+	if h.settings.Processes && wanted {
+		h.warn(reports.Warning{Warning: warnings.ModeLost("cover", "clients that are processes", lost, "measure it without the setting processes")})
+		return nil
+	}
 	if err := codecov.Supported(goRelease); err != nil && wanted {
-		const lost = "the hunt reports no coverage, and coverage guides no search"
 		h.warn(reports.Warning{Warning: warnings.ModeLost("cover", goRelease, lost, err.Error())})
 		return nil
 	}

@@ -19,25 +19,31 @@ var (
 // hasAssertion reports whether a program's own function checks a result, beyond that a call has succeeded. An assertion that
 // holds leaves no trace in a run, so this reads the source. In doubt it is false.
 func hasAssertion(program func(*Process)) bool {
+	function := sourceOfProgram(program)
+	return function != nil && containsNode(function, isAssertion)
+}
+
+// sourceOfProgram returns the declaration or the literal of a function, or nil if its file cannot be read.
+func sourceOfProgram(program func(*Process)) ast.Node {
 	f := runtime.FuncForPC(reflect.ValueOf(program).Pointer())
 	if f == nil {
-		return false
+		return nil
 	}
 	name, line := f.FileLine(f.Entry())
 	positions := token.NewFileSet()
-	file, err := parser.ParseFile(positions, name, nil, parser.SkipObjectResolution)
+	file, err := parser.ParseFile(positions, name, nil, 0)
 	if err != nil {
-		return false
+		return nil
 	}
 	for n := range ast.Preorder(file) {
 		switch n.(type) {
 		case *ast.FuncLit, *ast.FuncDecl:
 			if positions.Position(n.Pos()).Line == line {
-				return containsNode(n, isAssertion)
+				return n
 			}
 		}
 	}
-	return false
+	return nil
 }
 
 func isAssertion(n ast.Node) bool {

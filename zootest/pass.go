@@ -30,7 +30,7 @@ func (h *hunt) pass(r *regression.Result) {
 			h.annotate("warning", "zootest: unused acceptance", w.Subject+" was never violated here")
 		}
 	}
-	text := h.early + p.Headline + "\n" + strings.Join(p.Lines, "\n")
+	text := h.early + p.Headline + "\n" + strings.Join(append(p.Lines, h.notShared()...), "\n")
 	if h.settings.Verbose {
 		text += knownDefects(s) + inFull(s)
 		counts, _ := json.Marshal(s.PatternFaults) // it has only names and numbers

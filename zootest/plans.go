@@ -41,6 +41,9 @@ func (h *hunt) tellAlone(x regression.Plan) {
 	case campaign.Fixed, campaign.Expected:
 		s := h.summaryOf(x)
 		h.warnIfUndeclared(s)
+		for _, line := range h.notShared() {
+			h.t.Log(line)
+		}
 		if s.Recipes != nil {
 			h.t.Log(declared.Seen(s.Recipes))
 		}
@@ -71,6 +74,9 @@ func (h *hunt) runnable() (files []string) {
 	}
 	h.refuseOrphans()
 	for _, file := range savedPlans(h.t.Name()) {
+		if h.needsProcesses(file) {
+			continue
+		}
 		if r, err := campaign.LoadRepro(file); err == nil && r.NeedsTierB() && !h.scenario.Exact() {
 			h.t.Logf("%s: not run: it %s", file, onlyInTierB)
 			h.annotate("warning", "zootest: a saved plan was not run", file+" needs zoobreak test instead of go test")
@@ -163,5 +169,9 @@ func (h *hunt) concludeFromPlans(all []regression.Plan) {
 		h.t.Errorf("zootest: %q is expected, and no plan shows it", h.test.Expect)
 	case !slices.ContainsFunc(all, func(x regression.Plan) bool { return x.State != campaign.Drifted }):
 		h.t.Error("zootest: nothing was tested: all saved plans have drifted, and there are no seeds")
+	default:
+		for _, line := range h.notShared() {
+			h.t.Log(line)
+		}
 	}
 }

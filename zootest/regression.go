@@ -29,6 +29,7 @@ var advice = regression.Advice{
 	Unfired:    "Run other seeds, or keep the program working while p.Running() is true.",
 	Unchecked: `Do one of these:
   - Connect to p.Servers() through p.Dial. Under zoobreak test a plain net.Dial reaches them too.
+  - For a library that dials by itself, or keeps its client in a package variable, add ` + processesOption + `.
   - Wait for the session, or for the reply to a request, before the program returns.
   - Report a lock with p.Acquired and p.Released, or use a p.Counter.
   - Check a property of your own with a Promise, or pass a checker to Judge.`,
@@ -39,8 +40,11 @@ func (h *hunt) completeTest() {
 	h.t.Helper()
 	t := &h.test
 	t.Scenario, t.Checkers, t.Kinds, t.KeepGoing, t.Advice = h.scenario, h.judges, h.kinds, h.settings.KeepGoing, advice
-	if h.killsLeftOut {
+	switch {
+	case h.killsLeftOut:
 		t.Advice.Restarts = "run this test with zoobreak test"
+	case h.settings.Processes:
+		t.Advice.Restarts = "set World.Kills and World.Pauses"
 	}
 	t.Verbose, t.FaultsOff = h.settings.Verbose, h.faultsOffByFlag
 	t.Open = func(*campaign.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.scenario, h.pool, nil }
@@ -83,6 +87,11 @@ func (h *hunt) runTest(ctx context.Context) {
 		config = nil
 	}
 	r, err := h.test.Run(ctx, plans, config)
+	h.next = h.otherWay(r, err)
+	if h.next != nil {
+		return
+	}
+	h.warnOfPlansOfProcesses()
 	h.warn(r.Warnings...)
 	h.tellPlans(r.Plans)
 	if config == nil {

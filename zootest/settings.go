@@ -93,6 +93,8 @@ type blueprint struct {
 	rebuild  func(settings.Settings) (*scenarios.Scenario, error) // in another shape; nil for a custom scenario
 	facts    settings.Needs
 	options  []Option
+	// asProcesses returns the same test with the setting processes. It is nil if this one has that, or cannot.
+	asProcesses func() (blueprint, error)
 }
 
 // configured returns the hunt with all its settings, in the test and in its workers.
@@ -103,6 +105,12 @@ func (b blueprint) configured(t *testing.T, shared settings.Request) (*hunt, err
 	x, err := shared.With(facts|settings.Buildable.If(b.rebuild != nil), h.entries...).Resolve(h.settings.Settings)
 	if err != nil {
 		return nil, err
+	}
+	if x.Processes && b.asProcesses != nil { // that changes which other settings apply
+		if b, err = b.asProcesses(); err != nil {
+			return nil, err
+		}
+		return b.configured(t, shared)
 	}
 	if len(x.Changes(settings.Shape, settings.Test)) > 0 && b.rebuild != nil {
 		s, err := b.rebuild(x.Settings)

@@ -15,7 +15,7 @@ import (
 
 func TestVariablesDrawThePlansOfTheFieldsAndOptions(t *testing.T) {
 	draw := func(w World, variables string, options ...Option) (plans []string) {
-		b, err := w.blueprint(t, readRoot, options)
+		b, err := w.blueprint(t, readRoot, options, false)
 		require.NoError(t, err)
 		h, err := b.configured(t, settings.Request{Entries: settings.FromVariables(strings.Fields(variables))})
 		require.NoError(t, err)

@@ -19,6 +19,13 @@ import (
 func (h *hunt) tellKept(ctx context.Context, into string) {
 	h.t.Helper()
 	for _, file := range savedPlans(h.t.Name()) {
+		if h.needsProcesses(file) {
+			h.next = &secondHunt{asProcesses: true}
+			continue
+		}
+		if h.second != nil && !isOfProcesses(file) { // the first hunt has told of it
+			continue
+		}
 		k, err := h.stateOf(ctx, file)
 		if err != nil {
 			h.t.Fatalf("zootest: %s: %v", file, err)

@@ -21,14 +21,28 @@ var (
 const huntDirEnv = "ZOOBREAK_HUNT_DIR"
 
 // command makes the command line of a worker: this test binary, with this test alone.
-func command(test string) func() *exec.Cmd {
-	args := append([]string{"-test.run=" + cmdline.RunPattern(test), "-test.count=1", "-test.timeout=0"}, forwarded()...)
+func command(test string, flags ...string) func() *exec.Cmd {
+	args := slices.Concat(onlyTest(test), withFlags(forwarded(), flags))
 	dir := changedDir()
 	return func() *exec.Cmd {
 		c := exec.Command(commandLine[0], args...)
 		c.Dir, c.Env = packageDir, []string{"PWD=" + packageDir, huntDirEnv + "=" + dir}
 		return c
 	}
+}
+
+// onlyTest returns the flags with which this binary executes one test, for as long as it takes.
+func onlyTest(test string) []string {
+	return []string{"-test.run=" + cmdline.RunPattern(test), "-test.count=1", "-test.timeout=0"}
+}
+
+// withFlags puts flags after the others, which they then override, and before the test's plain arguments.
+func withFlags(args, flags []string) []string {
+	end := slices.Index(args, "--")
+	if end < 0 {
+		end = len(args)
+	}
+	return slices.Concat(args[:end], flags, args[end:])
 }
 
 // changedDir returns the current directory, or "" if that is the package's.

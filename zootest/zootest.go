@@ -70,33 +70,45 @@ type World struct {
 	Apache bool
 }
 
-// settings returns those of the fields. Only tier B has the faults of clients.
-func (w World) settings() settings.Settings {
+// settings returns those of the fields. Only tier B and processes have the faults of clients.
+func (w World) settings(asProcesses bool) settings.Settings {
+	controlled := guest.Exact || asProcesses
 	x := settings.Settings{
 		Ensemble: w.Servers, Clients: w.Clients, Session: w.Session, Duration: w.Duration, Settle: w.Settle,
 		MinSession: w.MinSession, MaxSession: w.MaxSession, Apache: w.Apache,
 	}
-	x.AddIf(w.Pauses && guest.Exact, settings.Pauses)
-	x.AddIf(w.Kills && guest.Exact, settings.Kills)
-	x.AddIf(w.Clocks && guest.Exact, settings.Clocks)
-	x.AddIf(w.Slowness && guest.Exact, settings.Slowness)
+	x.AddIf(w.Pauses && controlled, settings.Pauses)
+	x.AddIf(w.Kills && controlled, settings.Kills)
+	x.AddIf(w.Clocks && controlled, settings.Clocks)
+	x.AddIf(w.Slowness && controlled, settings.Slowness)
 	x.AddIf(w.Moves, settings.Moves)
 	x.AddIf(w.DataLoss, settings.DataLoss)
 	return x
 }
 
-func (w World) blueprint(t *testing.T, program func(p *Process), options []Option) (b blueprint, err error) {
+func (w World) blueprint(t *testing.T, program func(p *Process), options []Option, asProcesses bool) (b blueprint, err error) {
 	t.Helper()
-	b = blueprint{facts: settings.OneProgram, options: append(slices.Clip(options), operationsOfProgram, func(h *hunt) { h.program = program })}
+	b = blueprint{facts: settings.OneProgram | settings.GoProgram, options: withProgram(options, program)}
+	if !asProcesses {
+		original := w
+		b.asProcesses = func() (blueprint, error) { return original.blueprint(t, program, options, true) }
+	}
+	if hurtsClients := w.Pauses || w.Kills || w.Clocks || w.Slowness; hurtsClients && !guest.Exact && !asProcesses {
+		b.options = append(b.options, warnOfStockRuntime, func(h *hunt) { h.killsLeftOut = w.Kills })
+	}
 	b.rebuild = func(x settings.Settings) (*scenarios.Scenario, error) {
 		t.Helper()
 		w.Servers, w.Clients, w.Apache = x.Ensemble, x.Clients, x.Apache
 		w.Session, w.Duration, w.Settle = x.Session, x.Duration, x.Settle
-		s := scenario(t.Name(), w.orDefault(), program)
-		return s, w.setUpZooKeeper(t, s)
+		s := w.orDefault().scenario(t.Name(), program, asProcesses)
+		return s, w.setUpZooKeeper(t, s, asProcesses)
 	}
-	b.scenario, err = b.rebuild(w.settings())
+	b.scenario, err = b.rebuild(w.settings(asProcesses))
 	return b, err
+}
+
+func withProgram(options []Option, program func(p *Process)) []Option {
+	return append(slices.Clip(options), operationsOfProgram, func(h *hunt) { h.program = program })
 }
 
 func (w World) orDefault() World {
@@ -121,10 +133,10 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	if err := w.check(); err != nil {
 		t.Fatalf("zootest: invalid world: %v", err)
 	}
-	if (w.Pauses || w.Kills || w.Clocks || w.Slowness) && !guest.Exact && os.Getenv(worker.Env) == "" {
-		options = append(slices.Clip(options), warnOfStockRuntime, func(h *hunt) { h.killsLeftOut = w.Kills })
+	if isClient {
+		blueprint{options: withProgram(options, program)}.withOptions(t, scenario(t.Name(), w.orDefault(), program)).beClient()
 	}
-	b, err := w.blueprint(t, program, options)
+	b, err := w.blueprint(t, program, options, false)
 	if err != nil {
 		t.Fatalf("zootest: %s", printable.Line(err.Error()))
 	}
@@ -142,33 +154,48 @@ func (b blueprint) hunt(t *testing.T) {
 	t.Helper()
 	refuseLostInputs(t)
 	b.withOptions(t, b.scenario) // an invalid option fails here, at the caller's line
-	var h *hunt
-	err := settings.Request{From: settings.GoTest, Entries: sharedEntries()}.Fit(func(r settings.Request) (err error) {
-		h, err = b.configured(t, r)
-		return err
-	})
-	if err != nil {
-		t.Fatalf("zootest: %s", printable.Line(err.Error()))
-	}
-	h.caller = userLine()
+	h := b.prepare(t, nil)
 	if os.Getenv(worker.Env) != "" {
 		h.watchRecords()
 		serve(t, h.scenario)
 	}
 	onlyOnce(t)
 	dependOnVariables()
+	h.carryOut()
+	if h.next != nil {
+		b.prepare(t, h.next).carryOut()
+	}
+}
+
+// prepare returns the hunt with its settings. Second is nil for the first hunt of a test.
+func (b blueprint) prepare(t *testing.T, second *secondHunt) (h *hunt) {
+	t.Helper()
+	err := settings.Request{From: settings.GoTest, Entries: append(sharedEntries(), second.entries()...)}.Fit(func(r settings.Request) (err error) {
+		h, err = b.configured(t, r)
+		return err
+	})
+	if err != nil {
+		t.Fatalf("zootest: %s", printable.Line(err.Error()))
+	}
+	h.caller, h.second = userLine(), second
+	return h
+}
+
+func (h *hunt) carryOut() {
+	h.t.Helper()
 	h.admit()
 	h.warnOfFile()
 	turn.Lock()
 	defer turn.Unlock()
-	h.pool = worker.NewPool(cmp.Or(h.settings.Workers, runtime.NumCPU()), h.logInputs(h.logRaces(command(t.Name()))))
+	h.pool = worker.NewPool(cmp.Or(h.settings.Workers, runtime.NumCPU()), h.logInputs(h.logRaces(command(h.t.Name(), h.second.flags()...))))
 	defer h.pool.Close()
 	report := h.wantsReport()
 	h.completeTest()
 	h.run()
-	if report {
+	if report && h.next == nil {
 		h.reportRun()
 	}
+	h.demandSetting()
 }
 
 // hunting has the tests that have called Hunt, and have not ended.
@@ -187,9 +214,16 @@ func onlyOnce(t *testing.T) {
 var turn sync.Mutex
 
 func scenario(name string, w World, program func(p *Process)) *scenarios.Scenario {
+	return w.scenario(name, program, false)
+}
+
+func (w World) scenario(name string, program func(p *Process), asProcesses bool) *scenarios.Scenario {
 	s := scenarios.Guests(name, w.Servers, w.Clients, w.Session, w.Duration, func(p *Process, _ []workloads.Op) { program(p) })
 	s.Production = true
-	private.Of(s).Begin(s, w.settings())
+	if asProcesses {
+		runAsProcesses(s)
+	}
+	private.Of(s).Begin(s, w.settings(asProcesses))
 	w.settle(s)
 	return s
 }
@@ -231,6 +265,9 @@ type hunt struct {
 	entries         []settings.Entry // given to Setting
 	faultsOffByFlag bool             // the test itself asks for faults
 
+	second *secondHunt // that this one is, or nil
+	next   *secondHunt // that must follow this one, or nil
+
 	program      func(*Process) // of a World; otherwise nil
 	killsLeftOut bool           // the World asks for kills, which the stock runtime lacks
 }
@@ -258,6 +295,8 @@ func (h *hunt) run() {
 		h.t.Fatalf("zootest: nothing was run: %s", noTime())
 	case interrupted.Load():
 		h.t.Fatal("zootest: nothing was run: interrupted")
+	case h.isGivenPlanOfProcesses():
+		h.next = &secondHunt{asProcesses: true}
 	case inlineFor(h.t.Name()) != nil:
 		h.runInline(ctx, inlineFor(h.t.Name()))
 	case *breakFlag != "":

@@ -34,7 +34,7 @@ func TestSettingsDecideWhatCanBeResumedAndMerged(t *testing.T) {
 	for _, row := range settings.Rows {
 		journal, shard := keys(settings.Entry{Name: row.Name, Value: row.Sample(), Source: settings.Variable})
 		_, err := campaign.Merge(usualShard, shard)
-		matters := row.Affects&settings.Runs != 0
+		matters := row.Affects&settings.Runs != 0 && row.Needs&settings.GoProgram == 0 // a command ignores that variable
 		assert.Equal(t, matters, journal != usualJournal, row.Name)
 		assert.Equal(t, matters, err != nil, row.Name)
 	}

@@ -50,13 +50,14 @@ const eachSetting, asTest = `while read name value; do %s; done <settings`, "zoo
 var frontEnds = []struct {
 	name, script string
 	lacks        settings.Needs
+	ignores      settings.Needs // it lacks those too, but its values are for many tests
 }{
-	{name: "flag", script: fmt.Sprintf(eachSetting, asTest+"--$name=$value --finish -- true")},
-	{name: "variable", script: fmt.Sprintf(eachSetting, "env ZOOBREAK_$(echo $name | tr a-z- A-Z_)=$value "+asTest+"--finish -- true")},
-	{name: "file", lacks: settings.OneProgram, script: fmt.Sprintf(eachSetting, `[ $name = with ] && value=[$value]
+	{name: "flag", lacks: settings.GoProgram, script: fmt.Sprintf(eachSetting, asTest+"--$name=$value --finish -- true")},
+	{name: "variable", ignores: settings.GoProgram, script: fmt.Sprintf(eachSetting, "env ZOOBREAK_$(echo $name | tr a-z- A-Z_)=$value "+asTest+"--finish -- true")},
+	{name: "file", lacks: settings.OneProgram | settings.GoProgram, script: fmt.Sprintf(eachSetting, `[ $name = with ] && value=[$value]
 		printf 'roles: [{name: c, command: "true", finish: true}]\n%s: %s' $(echo $name | tr - _) $value >f.yaml; `+asTest+"-- f.yaml")},
-	{name: "pytest", script: `PYTHONPATH=$PACKAGES/python python3 -B -m pytest -p zoobreak.pytest_plugin test_a.py`},
-	{name: "Java", script: `javac -d classes $PACKAGES/java/Zoobreak.java T.java && java -Dzoobreak.binary=./zoobreak -cp classes T`},
+	{name: "pytest", lacks: settings.GoProgram, script: `PYTHONPATH=$PACKAGES/python python3 -B -m pytest -p zoobreak.pytest_plugin test_a.py || [ $? = 1 ]`},
+	{name: "Java", ignores: settings.GoProgram, script: `javac -d classes $PACKAGES/java/Zoobreak.java T.java && java -Dzoobreak.binary=./zoobreak -cp classes T`},
 	{name: "Go", lacks: settings.RealProcesses | settings.Finishing | settings.OwnServers | settings.Probe, script: `
 		ZOOBREAK_PLAN=none ZOOBREAK_VERBOSE=1 "$TESTS" -test.run=TestEverySetting |
 		sed -n 's/.*Settings: \(.*\)/{"settings":\1}/p; s/.*\(goes with.*\)/{"headline":"\1","verdict":"error"}/p' >results`},
@@ -87,6 +88,11 @@ func TestEverySettingInEveryFrontEnd(t *testing.T) {
 			if row.Needs&front.lacks != 0 || front.name == "file" && row.NotInFiles != "" {
 				assert.Equal(t, "error", got.Verdict, "%s in %s", row.Name, front.name)
 				assert.Contains(t, got.Headline, row.NotInFiles)
+				continue
+			}
+			if row.Needs&front.ignores != 0 {
+				assert.NotEqual(t, "error", got.Verdict, "%s in %s", row.Name, front.name)
+				assert.NotContains(t, got.Settings, row.Name, front.name)
 				continue
 			}
 			want, err := settings.Request{}.With(settings.Everything,

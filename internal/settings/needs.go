@@ -8,6 +8,7 @@ const (
 	OwnTest Needs = 1 << iota
 	Buildable
 	OneProgram
+	GoProgram
 	Programs
 	Existing
 	Regression
@@ -36,6 +37,7 @@ var meanings = []struct {
 	{OwnTest, "a program, a scenario file or a Go test"},
 	{Buildable, "a program, a scenario file given to the command, a World or a Cluster"},
 	{OneProgram, "a program that all clients run; roles have their own counts"},
+	{GoProgram, "zootest.Hunt; the roles of a Cluster or a scenario become processes by a Command"},
 	{Programs, "programs of your own"},
 	{Existing, "an existing test: @Simulated, ensemble=False or --no-ensemble"},
 	{Regression, "a test of Go, JUnit or pytest, or --plans"},

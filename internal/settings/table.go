@@ -12,7 +12,7 @@ type Settings struct {
 	Duration, Settle, Session time.Duration
 	Ensemble, Clients         int
 	MinSession, MaxSession    time.Duration
-	Apache                    bool
+	Apache, Processes         bool
 	Date                      time.Time
 	ZooKeeperVersion          wire.Version
 
@@ -85,6 +85,11 @@ var Rows = []Row{
 		Name: "apache", Help: "run Apache ZooKeeper's servers in place of the built-in ones",
 		Affects: Shape | Draws | Verdict, Needs: Servers | Replaceable,
 		field: func(s *Settings) value { return toggle{&s.Apache} },
+	},
+	{
+		Name: "processes", Help: "run each client of a Go test in a process of its own",
+		Affects: Shape | Draws | Verdict, Needs: GoProgram,
+		field: func(s *Settings) value { return toggle{&s.Processes} },
 	},
 	{
 		Name: "date", Help: "what wall clocks show when a run begins", Default: "2026-01-01",

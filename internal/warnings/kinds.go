@@ -58,6 +58,7 @@ const (
 	UnhandledException    history.WarningKind = "unhandled-exception"
 	UnreadableReply       history.WarningKind = "unreadable-reply"
 	UnsyncedRename        history.WarningKind = "unsynced-rename"
+	VariableNotShared     history.WarningKind = "variable-not-shared"
 	VariantsAccepted      history.WarningKind = "variants-accepted"
 	WatchLeak             history.WarningKind = "watch-leak"
 )

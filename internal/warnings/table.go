@@ -324,6 +324,11 @@ var weaknesses = []Row{
 		"To test with only what POSIX promises, give the role a strict disk.",
 	},
 	{
+		VariableNotShared, Weakens, Lax, "Variable is not shared",
+		"A Go test's program changes a captured or package variable, and its clients are processes, so no other client and no property sees that.",
+		"Check the same with a declaration, a counter or a znode. If each client is meant to have its own, accept the warning.",
+	},
+	{
 		VariantsAccepted, Weakens, Lax, "Acceptance covers several causes",
 		"One accepted pattern matched failures with different causes, so it may hide more than you meant.",
 		"Hunt without it and with keep-going, and look at each variant.",

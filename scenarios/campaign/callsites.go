@@ -31,7 +31,7 @@ func (f *Found) findCallSites(r *lab.Runner) {
 	case a != nil && a.Readable:
 		f.findSitesOfProcesses(r, t)
 	case a != nil && len(a.Requests) > 0:
-		f.noteOnce("Steps name no lines, because zoobreak reads the stacks of only Java and Python in a real process.")
+		f.noteOnce("Steps name no lines, because zoobreak reads the stacks of only Java, Python and your own Go in a real process.")
 	}
 	f.noteSites()
 }

@@ -94,7 +94,8 @@ func (u Undecided) Lines() []string {
 
 // realProcessSteps are for a library whose goroutine from init cannot be turned off.
 var realProcessSteps = []string{
-	"  Such a goroutine serves all guests at once, so it cannot share the clock, the pauses or the kill of one. In a real process it does:",
+	"  Such a goroutine serves all guests at once, so it cannot share the clock, the pauses or the kill of one. In a real process it does.",
+	`  For zootest.Hunt, add the option zootest.Setting("processes", "true"). For any other test:`,
 	"    1. Move the program's function into a main package, such as ./cmd/client. Drop p.Dial, and loop forever in place of p.Running().",
 	`    2. Replace p.Servers() with strings.Split(os.Getenv("ZOOKEEPER"), ",").`,
 	`    3. Print each declaration as a line, such as fmt.Println("zoobreak: acquired"); docs/checks.md lists them.`,

@@ -79,6 +79,11 @@ func (r *servedRun) options() scenarios.Options {
 	}
 	private.Of(&o.Guest).CallSites = q.CallSites
 	private.Of(&o).Monitor = r.monitor.judge
+	if failures := private.Of(r.scenario).GoFailures; failures != nil {
+		private.Of(&o).Monitor = func(out *outcome.Outcome, log *history.Log) {
+			Monitor(func() *outcome.Finding { return failures(log) }).judge(out, log)
+		}
+	}
 	private.Of(&o).KeepRunning = q.Control == trial.KeepRunning
 	o.Debugging.Sites = q.ProcessSites
 	if r.scenario.HasGuests() {

@@ -235,7 +235,7 @@ func (s *callSites) stackWith(frames []frame) *goroutines.Stack {
 	all := make([]history.Site, 0, len(frames))
 	for _, f := range frames {
 		if f.function != "runtime.goexit" {
-			all = append(all, history.Site{Function: f.function, File: f.file, Line: f.line, Package: f.pkg(), Origin: f.origin()})
+			all = append(all, f.whole())
 		}
 	}
 	return s.tracker.Stack(all)

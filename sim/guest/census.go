@@ -2,13 +2,12 @@ package guest
 
 import (
 	"cmp"
-	"fmt"
-	"math/bits"
 	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 )
 
@@ -40,7 +39,7 @@ func (p *periods) of(g goroutine) int {
 // Census returns a Blocked fact for each group of goroutines that the programs have, oldest first, and a LeftOpen fact for each
 // group of connections. It leaves out what belongs, or may belong, to a server, and what belongs to a process that was killed.
 func (b *Bubble) Census() []history.Fact {
-	c := census{at: b.k.Now(), index: map[string]int{}}
+	c := goroutines.Census{At: b.k.Now()}
 	all := b.censusCandidates()
 	slices.SortFunc(all, func(g, h goroutine) int { return cmp.Compare(g.id, h.id) })
 	owners, servers := b.owners(all), slices.ContainsFunc(b.processes, func(p *Process) bool { return !p.isClient() })
@@ -53,34 +52,13 @@ func (b *Bubble) Census() []history.Fact {
 			client = p.spec.Index
 		}
 		group := history.Group{State: g.state, Stack: sites(g.frames), Main: p != nil && int64(g.id) == p.main.Load()}
-		c.add(history.Blocked, client, history.Guest{Group: &group}, b.periods.of(g))
+		c.Add(history.Blocked, client, history.Guest{Group: &group}, b.periods.of(g))
 	}
 	for _, p := range b.processes {
 		p.dropClosed()
 		for _, o := range p.outgoing {
-			c.add(history.LeftOpen, p.spec.Index, history.Guest{ZooKeeper: record.IsZooKeeper(o.to), Group: &history.Group{Stack: o.by.stack}}, o.period)
+			c.Add(history.LeftOpen, p.spec.Index, history.Guest{ZooKeeper: record.IsZooKeeper(o.to), Group: &history.Group{Stack: o.by.stack}}, o.period)
 		}
 	}
-	return c.facts
-}
-
-// census groups what has the same stack.
-type census struct {
-	at      clock.Instant
-	facts   []history.Fact
-	periods []uint         // a set for each fact
-	index   map[string]int // into both
-}
-
-func (c *census) add(kind history.FactKind, client int, detail history.Guest, period int) {
-	key := fmt.Sprint(kind, client, detail.ZooKeeper, *detail.Group)
-	i, known := c.index[key]
-	if !known {
-		i, c.index[key] = len(c.facts), len(c.facts)
-		c.facts = append(c.facts, history.Fact{At: c.at, Kind: kind, Client: client, Guest: &detail})
-		c.periods = append(c.periods, 0)
-	}
-	c.periods[i] |= 1 << period
-	group := c.facts[i].Guest.Group
-	group.Count, group.Periods = group.Count+1, bits.OnesCount(c.periods[i])
+	return c.Facts
 }

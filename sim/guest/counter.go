@@ -65,7 +65,7 @@ type access struct {
 }
 
 func (p *Process) reach(name string) access {
-	if p.spec.Resource == "" {
+	if p.spec.Resource == "" && p.own == nil {
 		panic("guest: this world has no resource for counter " + name)
 	}
 	return access{p: p, name: name}

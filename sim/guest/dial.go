@@ -25,6 +25,9 @@ func (p *Process) Dial(network, to string, timeout time.Duration) (stdnet.Conn, 
 
 // DialContext connects to a server, or to what a program listens on. It has the form that HTTP and gRPC clients want.
 func (p *Process) DialContext(ctx context.Context, network, to string) (stdnet.Conn, error) {
+	if p.own != nil {
+		return new(stdnet.Dialer).DialContext(ctx, network, to)
+	}
 	remote, err := p.resolve(ctx, network, to)
 	if err != nil {
 		remote = address{network, to}

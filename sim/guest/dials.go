@@ -3,9 +3,9 @@ package guest
 import (
 	stdnet "net"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/net"
 )
@@ -67,23 +67,8 @@ func (b *Bubble) dialerAt(from callers) *dialer {
 	d := b.dialers[from]
 	if d == nil {
 		d = &dialer{stack: sites(from.frames())}
-		d.library = libraryIn(d.stack)
+		d.library = goroutines.LibraryIn(d.stack)
 		b.dialers[from] = d
 	}
 	return d
-}
-
-// libraryIn returns the package that owns the connections dialed from a stack: the innermost library. go-zookeeper/zk and its
-// forks own theirs also when they dial through a function that another library has given them.
-func libraryIn(stack []history.Site) (library string) {
-	for _, s := range stack {
-		switch {
-		case s.Origin != history.InLibrary:
-		case strings.HasSuffix(s.Package, "go-zookeeper/zk"):
-			return s.Package
-		case library == "":
-			library = s.Package
-		}
-	}
-	return library
 }

@@ -3,6 +3,7 @@ package guest
 import (
 	"context"
 	stdnet "net"
+	"slices"
 	"syscall"
 	"time"
 
@@ -11,10 +12,20 @@ import (
 )
 
 // Host returns the host on which the process runs, "10.0.1.1": others reach there what it listens on.
-func (p *Process) Host() string { return p.spec.Host.Name() }
+func (p *Process) Host() string {
+	if p.own != nil {
+		return p.own.Hosts[p.own.Index-1]
+	}
+	return p.spec.Host.Name()
+}
 
 // Hosts returns the hosts of all programs of the world, always in the same order.
-func (p *Process) Hosts() (all []string) { return p.b.hosts() }
+func (p *Process) Hosts() (all []string) {
+	if p.own != nil {
+		return slices.Clone(p.own.Hosts)
+	}
+	return p.b.hosts()
+}
 
 func (b *Bubble) hosts() (all []string) {
 	for _, o := range b.processes {
@@ -28,6 +39,9 @@ func (b *Bubble) hosts() (all []string) {
 // Listen is net.Listen on this process's host: ":80", or "10.0.1.1:80". Port 0 is any that is free. A listener at all
 // addresses reports that of the host, so that other programs can dial its Addr.
 func (p *Process) Listen(network, at string) (stdnet.Listener, error) {
+	if p.own != nil {
+		return p.listenAsProcess(network, at)
+	}
 	local, err := p.resolveLocal(network, at)
 	var l listener
 	if err == nil {
@@ -44,6 +58,9 @@ func (p *Process) Listen(network, at string) (stdnet.Listener, error) {
 
 // ListenPacket is net.ListenPacket on this process's host, for "udp" and "unixgram".
 func (p *Process) ListenPacket(network, at string) (stdnet.PacketConn, error) {
+	if p.own != nil {
+		return stdnet.ListenPacket(network, at)
+	}
 	local, err := p.resolveLocal(network, at)
 	if err == nil && socketTypes[network] != socket.Datagram {
 		err = stdnet.UnknownNetworkError(network)

@@ -43,7 +43,12 @@ func (p *Process) Next() *Process {
 }
 
 // Life returns which incarnation of the process this is: 1 at first, and one more after each restart.
-func (p *Process) Life() int { return p.machine.Incarnation }
+func (p *Process) Life() int {
+	if p.own != nil {
+		return p.own.Life
+	}
+	return p.machine.Incarnation
+}
 
 // Clock returns the clocks of the host, for faults to change.
 //

@@ -42,7 +42,7 @@ type output struct {
 // its logger, which may be everybody's.
 func (o output) Write(b []byte) (int, error) {
 	line := o.prefix + strings.TrimSuffix(string(b), "\n")
-	if !o.p.b.inbox.offer(o.p, 0, recorded{record.Output{Line: line}}) {
+	if !o.p.offer(record.Output{Line: line}) {
 		runtime.Goexit()
 	}
 	return len(b), nil

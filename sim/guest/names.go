@@ -19,6 +19,9 @@ import (
 //
 // Every lookup of a guest comes here: those of Dial, and in tier B those of package net.
 func (p *Process) LookupHost(ctx context.Context, name string) ([]string, error) {
+	if p.own != nil {
+		return stdnet.DefaultResolver.LookupHost(ctx, name)
+	}
 	if _, err := netip.ParseAddr(name); err == nil {
 		return []string{name}, nil
 	}

@@ -15,9 +15,9 @@ import (
 // new one after an unknown outcome.
 func (p *Process) Begin(op history.Op) (end func(s history.Status, text string)) {
 	call := &record.Call{Op: op}
-	p.await(recorded{call})
+	p.recordNow(call)
 	return func(s history.Status, text string) {
-		p.await(recorded{record.Return{Call: call, Status: s, Text: text}})
+		p.recordNow(record.Return{Call: call, Status: s, Text: text})
 	}
 }
 
@@ -25,12 +25,12 @@ func (p *Process) Begin(op history.Op) (end func(s history.Status, text string))
 func (p *Process) Invoke(op history.Op) (end func(s history.Status, result history.JSON, err error)) {
 	op.Kind, op.Result = cmp.Or(op.Kind, history.Operation), ""
 	call := &record.Call{Op: op}
-	p.await(recorded{call})
+	p.recordNow(call)
 	return func(s history.Status, result history.JSON, err error) {
 		r := record.Return{Call: call, Status: s, Result: result}
 		if err != nil {
 			r.Error = err.Error()
 		}
-		p.await(recorded{r})
+		p.recordNow(r)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -53,6 +54,8 @@ type Spec struct {
 }
 
 type specPrivate = private.Field[struct {
+	processStarter
+
 	CPU    *cpu.Core    // nil: no fault slows the program
 	Delays *delays.Host // nil: no fault delays its goroutines
 	Rules  programRules
@@ -78,6 +81,9 @@ type processPrivate = private.Field[programRules]
 // The deprecated methods are for the simulator. They keep working, but a program must not call them.
 type Process struct {
 	processPrivate
+
+	// own is set in a client that is a real process. It then has neither b nor machine.
+	own *ownProcess
 
 	b            *Bubble
 	spec         Spec
@@ -175,17 +181,33 @@ func (p *Process) StopAt(t clock.Instant) {
 }
 
 // Stop makes Running false now.
-func (p *Process) Stop() { p.StopAt(0) }
+func (p *Process) Stop() {
+	if p.own != nil {
+		p.cancel()
+		return
+	}
+	p.StopAt(0)
+}
 
 // Running reports whether the program should go on. Once it is false, the program must return soon.
-func (p *Process) Running() bool { return int64(p.b.now()) < p.stopAt.Load() }
+func (p *Process) Running() bool {
+	if p.own != nil {
+		return p.ctx.Err() == nil
+	}
+	return int64(p.b.now()) < p.stopAt.Load()
+}
 
 // Context returns a context that ends when Running becomes false.
 func (p *Process) Context() context.Context { return p.ctx }
 
 // Elapsed returns the virtual time since the run began. Plans and reports count in this time, and clock faults do not
 // change it.
-func (p *Process) Elapsed() time.Duration { return time.Duration(p.b.now()) }
+func (p *Process) Elapsed() time.Duration {
+	if p.own != nil {
+		return p.own.link.Elapsed()
+	}
+	return time.Duration(p.b.now())
+}
 
 // Name returns the name of the process in reports.
 func (p *Process) Name() string { return p.spec.Name }
@@ -193,6 +215,9 @@ func (p *Process) Name() string { return p.spec.Name }
 // Servers returns the addresses that the servers have now. Only the fault move changes them. With the knob host_names,
 // in tier B, they have names in place of IP addresses.
 func (p *Process) Servers() []string {
+	if p.own != nil {
+		return slices.Clone(p.own.Servers)
+	}
 	if names := private.Of(&p.spec).ServerNames; names != nil && Exact { // in tier A, package net would ask a real name server
 		return append([]string(nil), names...)
 	}
@@ -207,4 +232,9 @@ func (p *Process) Servers() []string {
 
 // Seed returns a key from which the program can derive random values, such as p.Seed().Uint64(). It differs between
 // processes and incarnations, and is the same in a replay.
-func (p *Process) Seed() rng.Key { return p.machine.Key }
+func (p *Process) Seed() rng.Key {
+	if p.own != nil {
+		return p.own.Seed
+	}
+	return p.machine.Key
+}

@@ -44,10 +44,35 @@ type recorded struct{ record.Request }
 func (r recorded) apply(p *Process) { p.machine.Record.Do(r.Request) }
 
 // record posts a request to the recorder.
-func (p *Process) record(r record.Request) { p.post(0, recorded{r}) }
+func (p *Process) record(r record.Request) {
+	if !p.offer(r) {
+		select {} // as in post
+	}
+}
+
+// offer is record for a caller that must not be parked. It reports whether the request was taken.
+func (p *Process) offer(r record.Request) bool {
+	if p.own != nil {
+		p.own.link.Do(r)
+		return true
+	}
+	return p.b.inbox.offer(p, 0, recorded{r})
+}
+
+// recordNow is record, and blocks until the history has the request.
+func (p *Process) recordNow(r record.Request) {
+	if p.own != nil {
+		p.own.link.Do(r)
+		return
+	}
+	p.await(recorded{r})
+}
 
 // perform blocks until a step of the lock or an access to the resource has completed, or the run is over.
 func (p *Process) perform(s record.Step) *record.Task {
+	if p.own != nil {
+		return p.own.link.Perform(s)
+	}
 	t, done := p.submit(s)
 	<-done
 	return t

@@ -38,6 +38,9 @@ func (p *Process) EffectContext(ctx context.Context, name string, do func() erro
 }
 
 func (p *Process) visit(ctx context.Context, name string, write bool, do func() error) error {
+	if p.own != nil {
+		p.own.link.Refuse("p.Query or p.Effect, which work on memory that all clients share", withoutSharedMemory)
+	}
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -53,6 +56,9 @@ func (p *Process) visit(ctx context.Context, name string, write bool, do func() 
 // Shared returns the one T that all programs of a run share, initially zero: for example the table of a database
 // that the test models. Use it only inside Query and Effect, so that programs reach it over the network.
 func Shared[T any](p *Process) *T {
+	if p.own != nil {
+		return sharedWithProcess[T](p.own)
+	}
 	v, known := p.b.shared.LoadOrStore(reflect.TypeFor[T](), new(T))
 	if !known {
 		p.b.modeled.Store(reflect.TypeFor[T](), v)

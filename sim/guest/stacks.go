@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
 )
 
 // goroutine is one goroutine as runtime.Stack prints it.
@@ -123,14 +125,7 @@ func shortName(function string) string {
 
 // ours reports whether a frame is of the code that makes a program wait, not of the
 // program.
-func (f frame) ours() bool {
-	for _, p := range []string{"sync.", "internal/", "runtime.", "time.", "testing", "sync/atomic."} {
-		if strings.HasPrefix(f.function, p) {
-			return true
-		}
-	}
-	return strings.Contains(f.function, "/sim/guest.") || strings.Contains(f.function, "/sim/exact.")
-}
+func (f frame) ours() bool { return goroutines.MakesWait(f.function) }
 
 // culprit returns the first frame of the program itself.
 func (g goroutine) culprit() frame {

@@ -54,12 +54,12 @@ func (p *Process) Happened(name, id string) {
 // All processes keep Running after the faults until they have had time to recover. See docs/properties.md.
 func (p *Process) Attempt(name string, call func() error) error {
 	p.requireName("Attempt", name)
-	showsEnd, returned := !private.Of(p.spec.Log).FewerStarts, false // a further request could change an older plan's schedule
+	showsEnd, returned := p.own != nil || !private.Of(p.spec.Log).FewerStarts, false // a further request could change an older plan's schedule
 	end := record.AttemptEnded{Attempt: &record.Attempt{Name: name, ShowsEnd: showsEnd}}
 	p.record(end.Attempt)
 	defer func() {
 		if showsEnd && !returned {
-			p.b.inbox.offer(p, 0, recorded{record.AttemptLeft{Attempt: end.Attempt}})
+			p.offer(record.AttemptLeft{Attempt: end.Attempt})
 		}
 	}()
 	err := call()

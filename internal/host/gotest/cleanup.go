@@ -133,3 +133,17 @@ func (c *Cleanup) Done() bool { return c.done.Load() }
 func (*Cleanup) Overdue(waited time.Duration) {
 	watched.t.Errorf("a function given to t.Cleanup has not returned after %v of virtual time", waited)
 }
+
+// Finish runs all cleanups of a client that is a process, one at a time, on its own clock.
+func (r *Run) Finish(patience time.Duration) {
+	for c := r.Next(false); c != nil; c = r.Next(false) {
+		r.Start(c)
+		began := time.Now()
+		for pause := time.Microsecond; !c.Done() && time.Since(began) < patience; pause *= 2 {
+			time.Sleep(min(pause, patience-time.Since(began)))
+		}
+		if !c.Done() {
+			c.Overdue(patience)
+		}
+	}
+}

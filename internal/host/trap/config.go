@@ -51,6 +51,8 @@ type Config struct {
 	Budget *budget.Budget
 	// Operator, if set, starts and ends the program, and takes its answers.
 	Operator Operator
+	// Companion is set if the program is a Go test's client.
+	Companion Companion
 	// Tape is shared by the guests of a run that makes or uses a snapshot; nil: it does neither.
 	Tape *tape.Session
 	// State, if set, gives restarts a fixed boot: see boot.go. It is the path of the first file or directory that the program reads and

@@ -50,8 +50,12 @@ func (g *Guest) Sockets() *socket.Stack {
 // Record writes into the history in the name of the guest.
 func (g *Guest) Record(q record.Request) { g.machine.Record.Do(q) }
 
-// heard offers a complete line to the operator. The rest of a line that a dying program leaves is never offered.
+// heard offers a complete line to the companion or the operator. The rest of a line that a dying program leaves is never offered.
 func (g *Guest) heard(line []byte, isError bool) bool {
+	if c := g.config.Companion; c != nil && g.divert == nil && c.Hears(string(line)) {
+		g.wentOn()
+		return true
+	}
 	heard := g.divert == nil && g.config.Operator != nil && g.config.Operator.Hears(string(line), isError)
 	if heard {
 		g.transcribe(string(line))

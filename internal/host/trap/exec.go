@@ -11,6 +11,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/machine/image"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"
@@ -119,7 +120,8 @@ func (p *process) setProgram(e executable, calledAs string) {
 	p.futures = futures{}
 	p.executable, p.command, p.sites, p.points = e.name, base[:min(len(base), maxCommand)], nil, nil
 	p.jvm, p.unlisted, p.hasOurOptions = e.jvm.Of, e.jvm.Unlisted, e.jvm.Replaced > 0
-	p.host.guest.noteRuntime(e.name)
+	p.isUsersGo = p.host.guest.isUsersGo(e.name)
+	p.host.guest.noteRuntime(processes.IsReadable(e.name) || p.isUsersGo)
 }
 
 // isReally reports whether the real kernel finds the binary by this name too.

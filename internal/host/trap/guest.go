@@ -175,6 +175,9 @@ func (g *Guest) dialed(s *socket.Socket, to netip.AddrPort, errno syscall.Errno)
 		g.dialedHosts = append(g.dialedHosts, host)
 	}
 	d := record.Dialed{To: net.MakeAddr(to.Addr().Unmap().String(), net.Port(to.Port()))}
+	if c := g.config.Companion; c != nil {
+		d.Library = c.Dialed(s, d.To, errno == 0)
+	}
 	if errno != 0 {
 		d.Error = errno.Error()
 		g.refusals.survive()

@@ -45,6 +45,7 @@ type process struct {
 	uncaught       history.ProcessFailure // the exception that has ended its main thread
 	futures        futures
 	sites          *processes.Process // see thread.reader
+	isUsersGo      bool               // its goroutines can be read for call sites
 	points         *points.Finder     // nil until its threads can be delayed
 	jvm            *program.JVM       // nil unless it is one
 	kinship
@@ -66,6 +67,7 @@ func (h *host) newProcess(like *process, real *tape.Thread) *thread {
 		host: h, real: real.Process, id: h.newID(), started: h.now(), group: like.group, session: like.session,
 		args: like.args, executable: like.executable, command: like.command, cwd: like.cwd, dir: like.dir, umask: like.umask,
 		jvm: like.jvm, limits: like.limits, unlisted: like.unlisted, hasOurOptions: like.hasOurOptions, descriptors: maps.Clone(like.descriptors),
+		isUsersGo: like.isUsersGo,
 	}
 	for _, d := range p.descriptors {
 		d.references++

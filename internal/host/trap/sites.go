@@ -27,11 +27,18 @@ func (g *Guest) runsUsersCode() bool {
 }
 
 // noteRuntime tells the history whether a replay would find call sites.
-func (g *Guest) noteRuntime(executable string) {
+func (g *Guest) noteRuntime(isReadable bool) {
 	log := g.config.Machine.Record.Log
-	if log != nil && log.Annotations != nil && g.step == nil && processes.IsReadable(executable) && g.runsUsersCode() {
+	if log != nil && log.Annotations != nil && g.step == nil && isReadable && g.runsUsersCode() {
 		log.Annotations.Readable = true
 	}
+}
+
+// isUsersGo opens the executable only in a run that may show its lines.
+func (g *Guest) isUsersGo(executable string) bool {
+	log := g.config.Machine.Record.Log
+	isAnnotated := g.sites != nil || log != nil && log.Annotations != nil
+	return isAnnotated && g.step == nil && g.runsUsersCode() && processes.IsUsersGo(g.realFile(executable), g.config.Program.Dir)
 }
 
 // realFile returns the real path of a file that a program names, or "" in a container.

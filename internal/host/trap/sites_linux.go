@@ -21,6 +21,9 @@ func (t *thread) reader() *processes.Process {
 	if p.sites == nil && processes.IsReadable(p.executable) {
 		p.sites = h.guest.sites.Process(p.executable, h.probeStubs())
 	}
+	if p.sites == nil && p.isUsersGo {
+		p.sites = h.guest.sites.GoProcess(h.guest.realFile(p.executable), h.guest.config.Program.Dir)
+	}
 	return p.sites
 }
 
@@ -75,6 +78,9 @@ func (t *thread) mayWake() bool {
 func (t *thread) beginWait() {
 	if r := t.reader(); r != nil && t.waiting == (processes.Wait{}) {
 		t.waiting = r.Waits()
+		if t.Number == syscall.SYS_EPOLL_PWAIT {
+			r.Polls(t.stopped())
+		}
 	}
 }
 
@@ -89,5 +95,8 @@ func (t *thread) endWait(until clock.Instant) {
 func (h *host) endWaits(until clock.Instant) {
 	for i := 0; h.guest.sites != nil && h.group != nil && i < len(h.threads); i++ {
 		h.threads[i].endWait(until)
+		if r := h.threads[i].reader(); r != nil && until != clock.Never {
+			r.Ends()
+		}
 	}
 }

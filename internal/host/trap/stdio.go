@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
 )
 
 // maxLine is the length at which a line is cut. It is more than the greatest node, so any view fits.
@@ -32,6 +34,9 @@ func (output) ready() (uint32, uint64) { return pollOut, 1 }
 func (o output) write(t *thread, b []byte) (int, syscall.Errno) {
 	if h := t.host; h.budget != nil && !h.budget.Print(h, len(b), bytes.Count(b, []byte("\n"))) {
 		return len(b), 0
+	}
+	if t.host.guest.config.Companion != nil && len(t.partial[o.stream]) > 0 && bytes.HasPrefix(b, []byte(lines.Prefix)) {
+		t.endLine(o.stream) // another goroutine has left it
 	}
 	for rest, complete := b, true; complete; {
 		var line []byte

@@ -43,6 +43,8 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/host/callsites/remote", "reads the symbols of real files"},
 	{"internal/host/callsites/goroutines", "looks for the user's module"},
 	{"internal/host/abi", "differs between architectures"},
+	{"internal/host/callsites/golang", "reads executables"},
+	{"internal/host/goclient", "runs in a real process, with goroutines that wait for its standard input"},
 	{"internal/host/container", "reads the files of unpacked images"},
 	{"internal/host/container/compose", "reads Compose files and the environment"},
 	{"internal/host/container/store", "pulls and unpacks images"},

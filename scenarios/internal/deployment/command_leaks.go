@@ -52,5 +52,5 @@ func (d *Deployment) Census() []history.Fact {
 	for i := range d.leftOpen {
 		d.leftOpen[i].At = d.now()
 	}
-	return d.leftOpen
+	return slices.Concat(d.leftOpen, d.GoCensus())
 }

@@ -74,6 +74,11 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	if d.scenario.IsDriven(spec.Index) {
 		return d.addDriven(spec, c)
 	}
+	if d.scenario.GoClients && spec.Index > 0 {
+		g := d.addGoClient(spec, c, at.servers)
+		d.guests, d.roles = append(d.guests, g.guest), append(d.roles, role.Name)
+		return g
+	}
 	g := trap.New(c)
 	switch d.guests, d.roles = append(d.guests, g), append(d.roles, role.Name); {
 	case spec.Index > 0:
@@ -174,9 +179,12 @@ func (d *Deployment) reach(l history.Limit) (isNew bool) {
 	return isNew
 }
 
-func (d *Deployment) abort(l history.Limit) {
+func (d *Deployment) abort(l history.Limit) { d.fail(l) }
+
+// fail ends the run, unless it has failed already.
+func (d *Deployment) fail(err error) {
 	if d.failure == nil {
-		d.failure = l
+		d.failure = err
 		d.sim.Kernel.Stop()
 	}
 }

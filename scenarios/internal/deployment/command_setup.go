@@ -26,10 +26,7 @@ func (d *Deployment) setupFailed(e *history.SetupError, role string) bool {
 			break
 		}
 	}
-	if d.failure == nil {
-		d.failure = e
-		d.sim.Kernel.Stop()
-	}
+	d.fail(e)
 	return true
 }
 

@@ -83,6 +83,8 @@ type Deployment struct {
 	transcripts    []*transcript  // likewise
 	hosts          []capture.Host // likewise
 	clients        []*trap.Guest
+	goClients      []*goClient // they are not among the clients
+	holdsGreetings bool        // see goClient.greet
 	servers        []*trap.Guest
 	probe          *trap.Guest
 	containerProbe *containerProbe // may be nil

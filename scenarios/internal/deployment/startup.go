@@ -69,6 +69,10 @@ func (d *Deployment) WriteBack() {
 
 // WatchStartup returns a function that reports whether a client, or a server that starts late, has ended its start-up since this call.
 func (d *Deployment) WatchStartup() (ended func() bool) {
+	if d.HasGoClients() {
+		d.holdsGreetings = true
+		return d.goClientsHaveStarted
+	}
 	starting := slices.Clone(d.clients)
 	if d.scenario.Startup.ServersStartLate {
 		starting = append(starting, d.servers...)
@@ -94,4 +98,5 @@ func (d *Deployment) Reseed(key rng.Key) {
 	for i, g := range d.guests {
 		g.Reseed(key.Int(uint64(i)))
 	}
+	d.greetGoClients()
 }

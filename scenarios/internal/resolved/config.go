@@ -27,6 +27,8 @@ type Scenario struct {
 	Servers, Clients []Process
 	Probe            Role
 	Kinds            Kinds
+	// GoClients says that the clients are real processes of a Go test.
+	GoClients bool
 	// Roles has the names of the clients' roles.
 	Roles habits.Roles
 	// RoleHosts returns the hosts of each role, and Addresses is where guests find the servers.

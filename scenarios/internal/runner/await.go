@@ -83,7 +83,9 @@ func (w *world) awaitProgress() error {
 		}
 	}
 	if w.now() > start {
-		w.recordWaiters(start, patience)
+		if err := w.recordWaiters(start, patience); err != nil {
+			return err
+		}
 		limits := &history.Guest{Since: start, Patience: patience, Strict: w.scenario.GuestChecks.Strict, HoldRules: private.Of(w.log).HoldRules}
 		w.log.Fact(history.Fact{Kind: history.ProgressAwaited, At: w.now(), Guest: limits})
 	}

@@ -15,6 +15,10 @@ const cleanupPatience = time.Minute
 func (w *world) cleanUpClients() error {
 	if w.scenario.GuestChecks.Patience > 0 && slices.ContainsFunc(w.guests, (*guestClient).Alive) {
 		w.cleanups = nil // a cleanup could release a stuck program, and so hide that finding
+		return nil
+	}
+	if err := w.deployment.CleanUpGoClients(w.patienceForCleanup()); err != nil {
+		return err
 	}
 	return w.runCleanups(w.cleanups.Next(false), false)
 }
@@ -39,9 +43,11 @@ func (w *world) cleanUpServers() error {
 	return w.runCleanups(first, true)
 }
 
+func (w *world) patienceForCleanup() time.Duration { return max(cleanupPatience, w.scenario.Settle) }
+
 // runCleanups runs a cleanup and those that follow it, one at a time.
 func (w *world) runCleanups(first *gotest.Cleanup, ofServers bool) error {
-	patience := max(cleanupPatience, w.scenario.Settle)
+	patience := w.patienceForCleanup()
 	for c := first; c != nil; c = w.cleanups.Next(ofServers) {
 		w.cleanups.Start(c)
 		if err := w.passUntil(c.Done, patience); err != nil {

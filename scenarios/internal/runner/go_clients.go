@@ -21,14 +21,22 @@ func withoutSecondStart(err error) error {
 
 // recordWaiters records where the program of each Go client is blocked, if the run has waited so long that a stall is likely.
 // The census at the end comes too late for that: a program that is told to stop gives up its wait.
-func (w *world) recordWaiters(since clock.Instant, patience time.Duration) {
-	if w.bubble == nil || w.plan.Rules.CoarseGoFindings || w.now().Sub(since) < patience/2 {
-		return
+func (w *world) recordWaiters(since clock.Instant, patience time.Duration) error {
+	if w.plan.Rules.CoarseGoFindings || w.now().Sub(since) < patience/2 {
+		return nil
 	}
-	for _, f := range w.bubble.Census() {
+	if err := w.deployment.AskForGoroutines(); err != nil {
+		return err
+	}
+	census := w.deployment.GoCensus()
+	if w.bubble != nil {
+		census = w.bubble.Census()
+	}
+	for _, f := range census {
 		if f.Kind == history.Blocked && f.Guest.Group.Main {
 			f.Kind, f.Guest.Since = history.StackPrinted, f.At
 			w.log.Fact(f)
 		}
 	}
+	return nil
 }

@@ -32,7 +32,9 @@ func (w *world) awaitProperties() error {
 			return err
 		}
 	}
-	w.recordWaiters(wait.Since, wait.Converge)
+	if err := w.recordWaiters(wait.Since, wait.Converge); err != nil {
+		return err
+	}
 	w.log.Fact(history.Fact{Kind: factkind.PropertiesAwaited, At: w.now(), Guest: &history.Guest{Wait: &wait}})
 	w.stopUnneeded(guestchecks.Contenders)
 	return nil

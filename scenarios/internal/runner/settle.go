@@ -42,6 +42,9 @@ func (w *world) lookForLeaks() error {
 		if err := w.letCommitsArrive(); err != nil {
 			return err
 		}
+		if err := w.deployment.AskForGoroutines(); err != nil {
+			return err
+		}
 		w.takeCensus()
 		if more == 0 || !guestchecks.LeakSuspected(w.log) {
 			break

@@ -727,6 +727,7 @@ public final class Zoobreak {
             "max-session",
             "zookeeper-version",
             "apache",
+            "processes",
             "date",
             "with",
             "thorough",

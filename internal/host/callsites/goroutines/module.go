@@ -32,6 +32,12 @@ func MainModule() (m Module) {
 	return m
 }
 
+// ModuleAt returns the main module of a program that runs in a directory.
+func ModuleAt(path, dir string) Module { return Module{Path: path, Dir: rootAbove(dir)} }
+
+// IsThere reports whether the directory has that very module.
+func (m Module) IsThere() bool { return m.Path != "" && m.Dir != "" && moduleIn(m.Dir) == m.Path }
+
 func rootAbove(dir string) string {
 	for ; ; dir = filepath.Dir(dir) {
 		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {

@@ -89,7 +89,9 @@ func (s *Stack) writtenBy() []recorded.Line {
 
 // accepts reports whether the goroutine waits for connections, as that of any server does.
 func (s *Stack) accepts() bool {
-	return slices.ContainsFunc(s.frames, func(f history.Site) bool { return f.Origin == history.InSimulator && method(f.Function) == "Accept" })
+	return slices.ContainsFunc(s.frames, func(f history.Site) bool {
+		return (f.Origin == history.InSimulator || f.Package == "net") && method(f.Function) == "Accept"
+	})
 }
 
 // handlesCall reports whether a server's library has started the goroutine for a call, after which it is meant to end.
@@ -102,6 +104,9 @@ func (s *Stack) logs() bool {
 	pkg := path.Base(s.entry.Package)
 	return s.entry.Origin == history.InSimulator || strings.Contains(pkg, "log") || pkg == "zap" || pkg == "fmt"
 }
+
+// Printing returns the user's lines of a goroutine that prints, and whether they have called the logger themselves.
+func (s *Stack) Printing() (lines []recorded.Line, logs bool) { return s.own, s.logs() }
 
 // awaitsReply reports whether the goroutine has called a library from outside, and is blocked in it for another reason than
 // to receive from a stream.

@@ -56,8 +56,11 @@ type sleep struct {
 }
 
 // New returns a tracker for the run that writes a log.
-func New(log *history.Log, m Module) *Tracker {
-	return &Tracker{log: log, module: m, stacks: map[string]*Stack{}, store: callsites.NewStore()}
+func New(log *history.Log, m Module) *Tracker { return NewSharing(log, m, callsites.NewStore()) }
+
+// NewSharing returns the tracker of one real process. The owner of the store annotates that, and then calls AnnotateSleeps.
+func NewSharing(log *history.Log, m Module, store *callsites.Store) *Tracker {
+	return &Tracker{log: log, module: m, stacks: map[string]*Stack{}, store: store}
 }
 
 // Observe takes all goroutines of the clients, sorted by id.
@@ -139,6 +142,12 @@ func (t *Tracker) Declared(process int, since Mark, from *Stack) {
 // Annotate writes down what the tracker has found.
 func (t *Tracker) Annotate(a *recorded.Annotations) {
 	t.store.Annotate(a)
+	t.AnnotateSleeps(a)
+	t.annotateCalls(a)
+}
+
+// AnnotateSleeps writes down where the goroutines have waited.
+func (t *Tracker) AnnotateSleeps(a *recorded.Annotations) {
 	sleeps := slices.Clip(t.sleeps)
 	for _, g := range t.goroutines {
 		sleeps = append(sleeps, sleep{goroutine: *g, until: clock.Never})
@@ -156,5 +165,4 @@ func (t *Tracker) Annotate(a *recorded.Annotations) {
 			Client: s.Client, Stack: t.store.Keep(a, lines), In: in, From: s.since, Until: s.until, After: s.after, Ended: s.ended,
 		})
 	}
-	t.annotateCalls(a)
 }

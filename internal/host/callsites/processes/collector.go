@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
 )
 
 // Collector gathers the call sites of one run.
@@ -18,6 +19,8 @@ type Collector struct {
 	sources sources
 	guests  []*Guest
 	tested  []testedPackage
+
+	trackers []*goroutines.Tracker // one for each process of Go
 }
 
 // New returns the collector of the run that writes a log. Packages are those that the test has named as its own.
@@ -115,6 +118,9 @@ func (c *Collector) Annotate(a *recorded.Annotations) {
 		g.placeRequests()
 	}
 	c.store.Annotate(a)
+	for _, t := range c.trackers {
+		t.AnnotateSleeps(a)
+	}
 	for _, p := range c.tested {
 		if !p.seen {
 			a.UnseenPackages = append(a.UnseenPackages, p.name)

@@ -46,6 +46,7 @@ type Process struct {
 	*Guest
 	name      string // of its executable
 	isJava    bool
+	golang    *goProgram             // nil for Java and Python
 	unread    recorded.UnreadRuntime // see noteVisit
 	stubs     *hotspot.Stubs
 	memory    remote.Memory
@@ -113,6 +114,10 @@ func (p *Process) attach(maps string) {
 
 // Stopped takes a system call before it is handled. MayWake says that it starts a thread, or can end the wait of one.
 func (p *Process) Stopped(t Thread, mayWake bool) {
+	if p.golang != nil {
+		p.matchRequests()
+		return
+	}
 	if mayWake {
 		delete(p.asleep, t.ID)
 	}
@@ -151,6 +156,9 @@ func (p *Process) Prints(t Thread, line string) *Step {
 }
 
 func (p *Process) readStep(t Thread) (s *Step) {
+	if p.golang != nil {
+		return p.goStep(t)
+	}
 	p.visit(t, func() {
 		stack := sitesOf(p.runtime.Stack(t.Thread))
 		if lines := p.userLines(stack); lines != nil {

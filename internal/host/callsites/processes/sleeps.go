@@ -28,7 +28,7 @@ func (g *Guest) Waits() Wait { return Wait{g.now(), callsites.LastPosition(g.log
 // Waited ends a wait, before the thread runs again. Its stack has not changed meanwhile, so only those of long waits are read.
 // Until is clock.Never at the end of the run. Call names the system call, for Python's functions in C.
 func (p *Process) Waited(t Thread, w Wait, until clock.Instant, call string) {
-	if !w.begun || until != clock.Never && until.Sub(w.since) < callsites.MinSleep {
+	if p.golang != nil || !w.begun || until != clock.Never && until.Sub(w.since) < callsites.MinSleep {
 		return
 	}
 	p.visit(t, func() {

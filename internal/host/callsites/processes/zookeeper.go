@@ -46,6 +46,10 @@ func requestsIn(b []byte) (all []request) {
 
 // Sends takes the bytes that a thread is about to write to a socket.
 func (p *Process) Sends(t Thread, b []byte) {
+	if p.golang != nil {
+		p.goSends(t, b)
+		return
+	}
 	for _, r := range requestsIn(b) {
 		w := written{request: r, ops: len(p.log.Ops)}
 		p.visit(t, func() { w.site = p.libraries.writes(t.Thread, r) })
@@ -56,6 +60,9 @@ func (p *Process) Sends(t Thread, b []byte) {
 
 // placeRequests joins the writes with the history. A request that a fault delays is recorded later than it was written.
 func (g *Guest) placeRequests() {
+	if g.written == nil { // a tracker may have placed them
+		return
+	}
 	type key struct {
 		xid  int32
 		name string

@@ -42,7 +42,7 @@ func parseAssertion(kind outcome.AssertionKind) func(*arguments) record.Request 
 func (a *arguments) name() string {
 	a.rest = strings.TrimLeft(a.rest, " \t")
 	quoted, err := strconv.QuotedPrefix(a.rest)
-	if err != nil || quoted[0] != '"' {
+	if err != nil || quoted[0] != '"' || a.escaped {
 		return a.word()
 	}
 	a.rest = a.rest[len(quoted):]

@@ -1,10 +1,6 @@
 package lines
 
-import (
-	"strings"
-
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
-)
+import "github.com/zoobreak/zoobreak/internal/host/machine/record"
 
 // attemptKey identifies a call among those that are under way in one incarnation.
 type attemptKey struct{ name, id string }
@@ -17,7 +13,7 @@ func (a *arguments) attemptKey() attemptKey {
 
 func parseAttempt(a *arguments) record.Request {
 	key := a.attemptKey()
-	begun := &record.Attempt{Name: key.name}
+	begun := &record.Attempt{Name: key.name, ShowsEnd: a.escaped}
 	if a.valid() {
 		a.reader.attempts[key] = begun
 	}
@@ -30,7 +26,7 @@ func parseAttemptEnd(failed bool) func(*arguments) record.Request {
 		end := record.AttemptEnded{Attempt: a.reader.attempts[key], Failed: failed}
 		a.check(end.Attempt != nil, "no attempt with this name and id is under way")
 		if failed {
-			end.Error = strings.TrimSpace(a.all())
+			end.Error = a.trimmed()
 		}
 		if a.valid() {
 			delete(a.reader.attempts, key)

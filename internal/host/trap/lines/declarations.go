@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/internal/histories/wordline"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 )
 
@@ -27,11 +28,11 @@ func step(s record.Step) record.Request { return &record.Task{Step: s} }
 var declarations = map[string]declaration{
 	"acquiring":      {usage: "[LOCK]", parse: func(a *arguments) record.Request { return step(record.Acquiring{Lock: a.word()}) }},
 	"acquired":       {usage: "[LOCK] [TOKEN [SESSION]]", parse: func(a *arguments) record.Request { return step(a.acquired(false)) }},
-	"acquire-failed": {usage: "[REASON]", parse: func(a *arguments) record.Request { return step(record.AcquireFailed{Reason: a.all()}) }},
+	"acquire-failed": {usage: "[REASON]", parse: func(a *arguments) record.Request { return step(record.AcquireFailed(a.failure())) }},
 	"phantom":        {usage: "[REASON]", parse: func(a *arguments) record.Request { return step(record.Phantom{Reason: a.all()}) }},
 	"releasing":      {usage: "[LOCK]", parse: func(a *arguments) record.Request { return step(record.Releasing(a.target())) }},
 	"released":       {usage: "[LOCK]", parse: func(a *arguments) record.Request { return step(record.Released(a.target())) }},
-	"release-failed": {usage: "[REASON]", parse: func(a *arguments) record.Request { return step(record.ReleaseFailed{Reason: a.all()}) }},
+	"release-failed": {usage: "[REASON]", parse: func(a *arguments) record.Request { return step(record.ReleaseFailed(a.failure())) }},
 	"lease":          {usage: "TTL", parse: parseLease},
 	"lease-granted":  {parse: parseLeaseGranted},
 
@@ -91,6 +92,8 @@ type arguments struct {
 	reader *Reader
 	rest   string
 	err    error
+	// escaped says that each argument is one word of package wordline.
+	escaped bool
 
 	assertion *assertion // the result, if the declaration is one
 }
@@ -115,18 +118,40 @@ func (a *arguments) check(ok bool, problem string) {
 
 func (a *arguments) word() (word string) {
 	word, a.rest = cut(a.rest)
-	return word
+	if !a.escaped || word == "" {
+		return word
+	}
+	plain, err := wordline.Split(word)
+	a.check(err == nil, "a word is not escaped correctly")
+	return strings.Join(plain, "")
 }
 
+// hasMore reports whether an argument is left. An escaped one may be empty.
+func (a *arguments) hasMore() bool { return strings.TrimSpace(a.rest) != "" }
+
 func (a *arguments) required() string {
-	word := a.word()
-	a.check(word != "", "a word is missing")
-	return word
+	a.check(a.hasMore(), "a word is missing")
+	return a.word()
 }
 
 func (a *arguments) all() (text string) {
+	if a.escaped {
+		return a.word()
+	}
 	text, a.rest = a.rest, ""
 	return text
+}
+
+// trimmed is all without the blanks around it, unless they were escaped.
+func (a *arguments) trimmed() string {
+	if a.escaped {
+		return a.word()
+	}
+	return strings.TrimSpace(a.all())
+}
+
+func (a *arguments) failure() record.Failure {
+	return record.Failure{Reason: a.all(), Definite: a.word() == definite}
 }
 
 // parseNumber reads a decimal number, which may have leading zeros as that of a sequential node does, or 0x and a hexadecimal one.
@@ -166,14 +191,14 @@ func parseLeading(a *arguments) record.Request {
 func (a *arguments) acquired(shared bool) record.Acquired {
 	q := record.Acquired{Shared: shared}
 	first, _ := cut(a.rest)
-	if _, isToken := parseNumber(first); !isToken {
+	if _, isToken := parseNumber(first); !isToken || a.escaped {
 		q.Lock = a.word()
 	}
 	q.Token, q.Session = a.optionalNumber(), a.optionalNumber()
 	return q
 }
 
-func (a *arguments) target() record.Target { return record.Target{Lock: a.word(), IfKnown: true} }
+func (a *arguments) target() record.Target { return record.Target{Lock: a.word(), IfKnown: !a.escaped} }
 
 func parsePermits(a *arguments) record.Request {
 	lock, n := a.required(), a.number()
@@ -191,20 +216,33 @@ func parseApplied(a *arguments) record.Request {
 func parseLease(a *arguments) record.Request {
 	ttl, err := time.ParseDuration(a.required())
 	a.check(err == nil && ttl > 0, "the TTL is not a time such as 10s")
+	id := a.leaseID()
 	if a.valid() {
-		a.reader.lease = &record.Lease{TTL: ttl}
+		a.reader.leases[id] = &record.Lease{TTL: ttl}
 	}
-	return a.reader.lease
+	return a.reader.leases[id]
+}
+
+// leaseID is empty in a plain declaration, which is about the latest request.
+func (a *arguments) leaseID() string {
+	if !a.escaped {
+		return ""
+	}
+	return a.required()
 }
 
 func parseLeaseGranted(a *arguments) record.Request {
-	a.check(a.reader.lease != nil, "no lease has been declared")
-	return record.LeaseGranted{Lease: a.reader.lease}
+	lease := a.reader.leases[a.leaseID()]
+	a.check(lease != nil, "no lease has been declared")
+	return record.LeaseGranted{Lease: lease}
 }
 
 // parseChildren takes names separated by blanks or commas, and also a list as Python, Java or JSON prints it.
 func parseChildren(a *arguments) record.Request {
 	q := record.ViewChildren{Path: a.required()}
+	for a.escaped && a.hasMore() {
+		q.Children = append(q.Children, a.word())
+	}
 	text := strings.TrimSpace(a.all())
 	isList := strings.HasPrefix(text, "[") && strings.HasSuffix(text, "]")
 	if isList {

@@ -1,8 +1,6 @@
 package lines
 
 import (
-	"strings"
-
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
@@ -22,8 +20,8 @@ func parseFlow(kind history.FactKind) func(*arguments) record.Request {
 // parseItem takes the rest of the line as the item. It may be empty, as when a consumer has read a node before its data was set.
 func parseItem(kind history.FactKind) func(*arguments) record.Request {
 	return func(a *arguments) record.Request {
-		queue, item := a.required(), strings.TrimSpace(a.all())
-		a.check(item != "" || kind == factkind.DeclaredProcessed, "the item is missing")
+		queue, item := a.required(), a.trimmed()
+		a.check(item != "" || a.escaped || kind == factkind.DeclaredProcessed, "the item is missing")
 		return record.Flow{Kind: kind, Name: queue, Item: item}
 	}
 }

@@ -62,7 +62,8 @@ type Reader struct {
 	isServer    bool
 	noJobs      bool
 	strictSDK   bool
-	lease       *record.Lease // that was last requested
+	leases      map[string]*record.Lease // by arguments.leaseID
+	operations  map[string]*record.Call  // that are under way, by their ids
 	callers     map[string]*caller
 	attempts    map[attemptKey]*record.Attempt // that are under way
 	lastProcess int
@@ -84,6 +85,7 @@ type Reader struct {
 func NewReader(patterns []Pattern, isServer bool) *Reader {
 	r := &Reader{patterns: patterns, isServer: isServer, callers: map[string]*caller{}, tally: newTally(), recorded: map[evaluation]bool{}}
 	r.attempts = map[attemptKey]*record.Attempt{}
+	r.leases, r.operations = map[string]*record.Lease{}, map[string]*record.Call{}
 	r.catalog()
 	return r
 }
@@ -141,7 +143,14 @@ func (r *Reader) mustDeclare(text string, line *Line) {
 // declare adds the meaning of a declaration to the line. One with a mistake only ends what it may have replaced.
 func (r *Reader) declare(text string, line *Line) error {
 	word, rest := cut(text)
-	d := declarations[word]
+	isEscaped := word == escaped
+	if isEscaped {
+		word, rest = cut(rest)
+	}
+	d, isPlain := declarations[word]
+	if isEscaped && !isPlain {
+		d = onlyEscaped[word]
+	}
 	switch {
 	case d.parse == nil:
 		return unknown(word)
@@ -154,7 +163,7 @@ func (r *Reader) declare(text string, line *Line) error {
 		r.tally.kinds[word]++
 		return nil
 	}
-	a := &arguments{reader: r, rest: rest}
+	a := &arguments{reader: r, rest: rest, escaped: isEscaped}
 	q := d.parse(a)
 	switch a.check(a.valid(), "it has too many words"); {
 	case a.err != nil:

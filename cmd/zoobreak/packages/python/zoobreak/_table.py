@@ -18,6 +18,8 @@ SETTINGS = {
         "version", "what the built-in servers behave like: 3.8.0, 3.9 or 3.10 (3.8.0)"),
     "apache": (
         "", "run Apache ZooKeeper's servers in place of the built-in ones"),
+    "processes": (
+        "", "run each client of a Go test in a process of its own"),
     "date": (
         "date", "what wall clocks show when a run begins (2026-01-01)"),
     "with": (

@@ -12,6 +12,7 @@ final class SettingNames {
         "max-session",
         "zookeeper-version",
         "apache",
+        "processes",
         "date",
         "with",
         "thorough",

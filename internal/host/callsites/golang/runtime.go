@@ -1,0 +1,107 @@
+package golang
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+)
+
+// runtimeLayout says where the runtime keeps its goroutines.
+type runtimeLayout struct {
+	all uint64 // the address of the slice runtime.allgs
+
+	// The offsets of fields in runtime.g, and of the thread's id in runtime.m.
+	id, status, stackTop, sp, pc, syscallSP, syscallPC, thread, threadID uint64
+}
+
+func readRuntime(t *table, m *remote.Memory) runtimeLayout {
+	g := goroutineType(t, m)
+	saved := g.field("sched")
+	return runtimeLayout{
+		all: listOfGoroutines(t, m),
+		id:  g.field("goid").offset, status: g.field("atomicstatus").offset, stackTop: g.field("stack").field("hi").offset,
+		sp: saved.field("sp").offset, pc: saved.field("pc").offset,
+		syscallSP: g.field("syscallsp").offset, syscallPC: g.field("syscallpc").offset,
+		thread: g.field("m").offset, threadID: g.field("m").target().field("procid").offset,
+	}
+}
+
+// references returns the addresses that a function seems to load, store or take. It decodes no other instruction, so some
+// may be wrong.
+func references(f function, m *remote.Memory) (all []uint64) {
+	const size, load, store, address = 7, 0x8b, 0x89, 0x8d
+	code := m.Bytes(f.entry, f.end-f.entry)
+	for i := 0; i+size <= len(code); i++ {
+		isWide, isRelative := code[i]&0xf8 == 0x48, code[i+2]&0xc7 == 0x05
+		if isWide && isRelative && slices.Contains([]byte{load, store, address}, code[i+1]) {
+			distance := int32(binary.LittleEndian.Uint32(code[i+3:]))
+			all = append(all, f.entry+uint64(i+size)+uint64(distance))
+		}
+	}
+	return all
+}
+
+// listOfGoroutines finds the only slice of which the function that appends to it uses all three words.
+func listOfGoroutines(t *table, m *remote.Memory) uint64 {
+	used := references(t.functionNamed("runtime.allgadd"), m)
+	for _, a := range used {
+		if slices.Contains(used, a+8) && slices.Contains(used, a+16) {
+			return a
+		}
+	}
+	remote.Fail("its list of goroutines was not found")
+	return 0
+}
+
+// goroutineType finds runtime.g in the function that allocates one.
+func goroutineType(t *table, m *remote.Memory) typed {
+	for _, a := range references(t.functionNamed("runtime.malg"), m) {
+		candidate := typed{m: m, of: a}
+		if _, has := candidate.lookUp("goid"); has {
+			return candidate
+		}
+	}
+	remote.Fail("the type of its goroutines was not found")
+	return typed{}
+}
+
+// typed is a value at an offset in its outermost struct.
+type typed struct {
+	m          *remote.Memory
+	of, offset uint64 // of is the address of its abi.Type
+}
+
+// The parts of abi.Type, and of those for pointers and structs.
+const (
+	typeKind, kindMask, structKind = 23, 0x1f, 25
+
+	pointerTarget, structFields = 48, 56
+
+	fieldName, fieldType, fieldOffset, fieldSize = 0, 8, 16, 24
+)
+
+func (v typed) target() typed { return typed{m: v.m, of: v.m.U64(v.of + pointerTarget)} }
+
+func (v typed) field(name string) typed {
+	f, has := v.lookUp(name)
+	if !has {
+		remote.Fail("its runtime has no field %s", name)
+	}
+	return f
+}
+
+func (v typed) lookUp(name string) (_ typed, has bool) {
+	m := v.m
+	if !m.IsMapped(v.of) || m.U8(v.of+typeKind)&kindMask != structKind {
+		return typed{}, false
+	}
+	first, count := m.U64(v.of+structFields), m.U64(v.of+structFields+8)
+	for f := first; f < first+count*fieldSize; f += fieldSize {
+		// A short name has one byte of flags, and one for its length.
+		if text := m.U64(f + fieldName); string(m.Bytes(text+2, m.U8(text+1))) == name {
+			return typed{m, m.U64(f + fieldType), v.offset + m.U64(f+fieldOffset)}, true
+		}
+	}
+	return typed{}, false
+}

@@ -1,0 +1,132 @@
+package guest
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	mrand "math/rand"
+	stdnet "net"
+	"runtime/debug"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
+	"github.com/zoobreak/zoobreak/internal/host/goclient"
+	"github.com/zoobreak/zoobreak/internal/host/planned"
+	"github.com/zoobreak/zoobreak/workloads"
+)
+
+// ownProcess is the front end of a client that is a real process. It needs no bubble: the simulator answers its system calls.
+type ownProcess struct {
+	goclient.Greeting
+	link *goclient.Link
+
+	// Goroutines up to firstID were there before the program, and count in no census.
+	firstID int
+	ops     planned.Table[workloads.Op]
+
+	mu      sync.Mutex // guards periods
+	periods periods
+}
+
+// processStarter lets package zootest start such a client.
+type processStarter struct{}
+
+// startedProcess is a client that has begun.
+type startedProcess struct {
+	// Stop makes Running false.
+	Stop func()
+	// Census describes the goroutines of the program.
+	Census func() *goclient.Census
+}
+
+// Start runs a program as the client that the greeting describes. Ended is called when the program has, before the simulator knows.
+func (processStarter) Start(link *goclient.Link, g goclient.Greeting, program func(*Process), ended func()) startedProcess {
+	o := &ownProcess{Greeting: g, link: link}
+	o.ops = append(make(planned.Table[workloads.Op], g.Index-1), g.Ops)
+	p := &Process{own: o, spec: Spec{Index: g.Index, Name: g.Name}}
+	p.ctx, p.cancel = context.WithCancel(context.Background())
+	if g.Stopped {
+		p.cancel()
+	}
+	//lint:ignore SA1019 The runs of a snapshot would otherwise share all that libraries draw, such as the order of the servers.
+	mrand.Seed(int64(g.Seed.Of("math/rand").Uint64()))
+	go o.followPeriods()
+	o.firstID = newGoroutineID()
+	go o.run(p, program, ended)
+	return startedProcess{p.cancel, func() *goclient.Census { return o.census(p) }}
+}
+
+func (o *ownProcess) run(p *Process, program func(*Process), ended func()) {
+	defer func() { // after runtime.Goexit too
+		v := recover()
+		ended()
+		if v != nil {
+			o.link.Tell(goclient.Message{Panicked: fmt.Sprintf("%v\n%s", v, debug.Stack())})
+		}
+		o.link.Tell(goclient.Message{Returned: true})
+	}()
+	p.main.Store(int64(currentGoroutine()))
+	program(p)
+}
+
+// newGoroutineID is less than the ids of all future goroutines, because the process has one processor.
+func newGoroutineID() int {
+	id := make(chan uint64)
+	go func() { id <- currentGoroutine() }()
+	return int(<-id)
+}
+
+// followPeriods notes the first id of each period.
+func (o *ownProcess) followPeriods() {
+	began := time.Now().Add(-o.Elapsed)
+	for period := range time.Duration(history.Periods - 1) {
+		time.Sleep(time.Until(began.Add((period + 1) * o.Period)))
+		id := newGoroutineID()
+		o.mu.Lock()
+		o.periods.firstIDs = append(o.periods.firstIDs, id)
+		o.mu.Unlock()
+	}
+}
+
+func (o *ownProcess) census(p *Process) *goclient.Census {
+	all := slices.DeleteFunc(allGoroutines(), func(g goroutine) bool { return g.id <= o.firstID })
+	slices.SortFunc(all, func(g, h goroutine) int { return cmp.Compare(g.id, h.id) })
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	var c goroutines.Census
+	for _, g := range all {
+		group := history.Group{State: g.state, Stack: sites(g.frames), Main: int64(g.id) == p.main.Load()}
+		c.Add(history.Blocked, o.Index, history.Guest{Group: &group}, o.periods.of(g))
+	}
+	answer := &goclient.Census{}
+	for _, f := range c.Facts {
+		answer.Groups = append(answer.Groups, f.Guest.Group)
+	}
+	return answer
+}
+
+const withoutSharedMemory = "keep that state in a p.Counter, a p.FencedCounter or a znode, or run this test without the setting processes"
+
+// sharedWithProcess is Shared for such a client. It has only its own operations.
+func sharedWithProcess[T any](o *ownProcess) *T {
+	table, isPlanned := any(&o.ops).(*T)
+	if !isPlanned {
+		o.link.Refuse("zootest.Shared, whose value is in the memory of one process", withoutSharedMemory)
+	}
+	return table
+}
+
+// listenAsProcess is Listen for such a client.
+func (p *Process) listenAsProcess(network, at string) (stdnet.Listener, error) {
+	l, err := stdnet.Listen(network, at)
+	if err != nil {
+		return nil, err
+	}
+	if a, ok := l.Addr().(*stdnet.TCPAddr); ok && a.IP.IsUnspecified() {
+		a.IP = stdnet.ParseIP(p.Host()).To4() // the listener returns this very value each time
+	}
+	return l, nil
+}

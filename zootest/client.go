@@ -1,0 +1,133 @@
+package zootest
+
+import (
+	"os"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/host/goclient"
+	"github.com/zoobreak/zoobreak/internal/host/gotest"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/sim/guest"
+)
+
+// This file is the test as one client, in a process of its own inside the simulation. processes.go starts it.
+
+// isClient is decided before a test can change its environment. A program that the client starts must not inherit it.
+var isClient = func() bool {
+	defer os.Unsetenv(goclient.Env)
+	return os.Getenv(goclient.Env) != ""
+}()
+
+// client watches the test in such a process, and passes on what a worker would see by itself.
+type client struct {
+	link *goclient.Link
+
+	mu sync.Mutex // guards the rest
+	*assertions
+	toldRace int // how much of the race detector's log
+}
+
+// beClient does not return: the simulator ends the process with the run.
+func (h *hunt) beClient() {
+	if err := enterHuntDir(); err != nil {
+		h.t.Fatal("zootest: ", err)
+	}
+	h.watchRecords()
+	c := &client{link: goclient.Open(), assertions: watch(h.t)}
+	c.link.BeforeRequest = c.report
+	c.watchLog()
+	takeDropped()
+	cleanups := gotest.Begin(true)
+	c.link.Tell(goclient.Message{Ready: true})
+	greeting := (<-c.link.Orders()).Greeting
+	p := private.Of(&guest.Spec{}).Start(c.link, *greeting, h.program, c.report)
+	for o := range c.link.Orders() {
+		c.report()
+		switch {
+		case o.Stop:
+			p.Stop()
+		case o.CleanUp > 0:
+			cleanups.Finish(o.CleanUp)
+			c.report()
+			c.link.Tell(goclient.Message{CleanedUp: true})
+		case o.Census:
+			c.link.Tell(goclient.Message{Census: p.Census()})
+		}
+	}
+}
+
+// watchLog reports a failure in the instant in which it is logged, because the process may be killed in the next.
+// One without a line, such as that of t.Fail, waits for the program's next declaration, or for a tick.
+func (c *client) watchLog() {
+	const tick = time.Second
+	logged := make(chan struct{}, 1)
+	_ = gotest.OnLog(c.t, c.lineage, func() { // without that hook the ticks find all failures
+		select {
+		case logged <- struct{}{}:
+		default:
+		}
+	})
+	go func() {
+		for ticks := time.Tick(tick); ; c.report() {
+			select {
+			case <-logged:
+			case <-ticks:
+			}
+		}
+	}()
+}
+
+// report tells the simulator what has happened to the test since the last call.
+func (c *client) report() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var end history.End
+	c.warnOfPrograms(&end)
+	for _, w := range end.Warnings {
+		c.link.Tell(goclient.Message{Warning: &w})
+	}
+	if f := recording.misuse.Swap(nil); f != nil {
+		c.link.Tell(goclient.Message{Refused: &history.SetupError{Kind: misusedZootest, Cause: "cannot go on: " + f.Message}})
+	}
+	c.reportRace()
+	log := c.readLog()[c.polled:]
+	switch failure, failed := c.takeFailure(); {
+	case failed || c.opaque && c.t.Failed():
+		c.link.Tell(goclient.Message{Failed: &goclient.Log{Text: failure}})
+	case log != "":
+		for line := range strings.Lines(log) {
+			c.link.Print(strings.TrimSpace(line))
+		}
+	}
+}
+
+// misusedZootest is the kind of set-up error that stands for the finding misuse.
+const misusedZootest history.SetupKind = "misuse"
+
+func (c *client) reportRace() {
+	if !gotest.Raced() {
+		return
+	}
+	if log, _ := os.ReadFile(c.raceLog); len(log) > c.toldRace { // the detector creates it with its first report
+		c.link.Tell(goclient.Message{Raced: string(log[c.toldRace:])})
+		c.toldRace = len(log)
+	}
+}
+
+// failuresOfClients is assertions.monitor for a run whose clients were processes.
+func failuresOfClients(log *history.Log) *outcome.Finding {
+	told := private.Of(log)
+	race := raceFinding(told.RaceLog)
+	if len(told.FailedLogs) == 0 {
+		return race
+	}
+	var each []outcome.Finding
+	for _, text := range told.FailedLogs {
+		each = append(each, oneFailure(text))
+	}
+	return withFailures(strings.Join(told.FailedLogs, ""), each, race)
+}

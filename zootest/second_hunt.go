@@ -1,0 +1,149 @@
+package zootest
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/goclient"
+	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
+)
+
+// secondHunt repeats a test with the other value of the setting processes, because the first could have no verdict.
+type secondHunt struct {
+	asProcesses bool
+	// cause is set if the test must not pass so: it says what keeps its clients from sharing a process.
+	cause string
+}
+
+// entries has the value that overrides all others. A nil secondHunt has none.
+func (s *secondHunt) entries() []settings.Entry {
+	if s == nil {
+		return nil
+	}
+	return []settings.Entry{{Name: processesSetting, Value: fmt.Sprint(s.asProcesses), Source: settings.Option, Spelling: "-zoobreak." + processesSetting}}
+}
+
+// flags is entries for workers and printed commands.
+func (s *secondHunt) flags() (all []string) {
+	for _, e := range s.entries() {
+		all = append(all, e.Spelling+"="+e.Value)
+	}
+	return all
+}
+
+// mayUseProcesses reports whether the test could have that setting, and nobody has given it any value.
+func (h *hunt) mayUseProcesses() bool {
+	return h.settings.Facts&settings.GoProgram != 0 && h.settings.Origin(processesSetting).Name == ""
+}
+
+// otherWay returns the hunt that takes the place of a result, or nil.
+func (h *hunt) otherWay(r *regression.Result, err error) *secondHunt {
+	h.t.Helper()
+	decided := slices.ContainsFunc(r.Plans, func(p regression.Plan) bool { return p.Decides }) || len(r.Findings)+len(r.Others) > 0
+	switch origin := h.settings.Origin(processesSetting); {
+	case h.second != nil || decided:
+	case h.settings.Processes && origin.Source.IsShared():
+		if refusal := refusalIn(r, err); refusal != nil {
+			h.warn(reports.Warning{Warning: origin.Ignored(refusal.What() + "; this test stays in one process")})
+			return &secondHunt{}
+		}
+	case h.mayUseProcesses() && err == nil && r.Seeds != nil && r.Seeds.Verdict.Status != verdict.Pass && h.early == "":
+		return h.continueAsProcesses(r.Seeds.Undecided)
+	}
+	return nil
+}
+
+// refusalIn returns the call by which a client has needed the memory of others, or nil.
+func refusalIn(r *regression.Result, err error) (refusal *history.SetupError) {
+	all := []error{err}
+	for _, p := range r.Plans {
+		all = append(all, p.Err)
+	}
+	if !errors.As(errors.Join(all...), &refusal) || refusal.Kind != goclient.CannotCross {
+		return nil
+	}
+	return refusal
+}
+
+// ofSharedProcess are the limits that clients do not meet in processes of their own.
+var ofSharedProcess = []history.LimitKind{history.HeldByKilled, history.SharedState, history.SharedConnection, history.OutsideSimulation}
+
+func (h *hunt) continueAsProcesses(undecided []campaign.Undecided) *secondHunt {
+	h.t.Helper()
+	i := slices.IndexFunc(undecided, func(u campaign.Undecided) bool { return slices.Contains(ofSharedProcess, u.Limit.Kind) })
+	if i < 0 {
+		return nil
+	}
+	cause := describeSharing(undecided[i])
+	if err := trap.Available(); err != nil {
+		h.t.Log(printable.Sprintf("zootest: %s. The setting processes would give each client its own, but: %v", cause, err))
+		return nil
+	}
+	h.t.Log(printable.Sprintf("zootest: %s. The hunt continues with each client in a process of its own.", cause))
+	return &secondHunt{asProcesses: true, cause: cause}
+}
+
+func describeSharing(u campaign.Undecided) string {
+	what := "keeps state that all clients in one process share"
+	if u.Limit.Kind == history.OutsideSimulation {
+		what = "has a goroutine or a timer from before the run, which the clients in one process share"
+	}
+	return fmt.Sprintf("the runs have no verdict, because %s %s (%s)", packageOf(u.Limit.Stack), what, strings.TrimSpace(u.Limit.Process+" "+u.Limit.Cause))
+}
+
+// packageOf names the innermost package of a stack that is neither Go's nor the simulator's.
+func packageOf(stack []history.Site) string {
+	i := slices.IndexFunc(stack, func(s history.Site) bool { return s.Origin == history.InLibrary || s.Origin == history.InTest })
+	if i < 0 {
+		return "some package"
+	}
+	return "package " + cmp.Or(stack[i].Package, stack[i].Function)
+}
+
+// demandSetting keeps a test from passing in a way that its author has not chosen: its checks may rely on shared variables.
+func (h *hunt) demandSetting() {
+	h.t.Helper()
+	if h.second != nil && h.second.cause != "" && !h.t.Failed() {
+		h.t.Errorf("zootest: the test has no verdict in one process, and nothing fails as processes. "+
+			"If its checks need no variable that clients share, add the option %s.", processesOption)
+	}
+}
+
+// isOfProcesses reports whether a plan was found with the setting.
+func isOfProcesses(plan string) bool {
+	r, err := campaign.LoadRepro(plan)
+	return err == nil && hasProcesses(r)
+}
+
+func hasProcesses(r *campaign.Repro) bool { return r.Settings[processesSetting] == "true" }
+
+// needsProcesses reports whether this hunt must leave a saved plan to a second one.
+func (h *hunt) needsProcesses(plan string) bool { return h.mayUseProcesses() && isOfProcesses(plan) }
+
+// isGivenPlanOfProcesses is needsProcesses for a plan that is all that the test runs.
+func (h *hunt) isGivenPlanOfProcesses() bool {
+	if x := inlineFor(h.t.Name()); x != nil {
+		return h.mayUseProcesses() && hasProcesses(x.repro)
+	}
+	return *planFlag != "" && h.needsProcesses(givenPlan())
+}
+
+// warnOfPlansOfProcesses names the saved plans that no second hunt runs.
+func (h *hunt) warnOfPlansOfProcesses() {
+	for _, file := range savedPlans(h.t.Name()) {
+		if h.needsProcesses(file) {
+			h.warn(regression.Warning(warnings.PlanUntested, file, "%s was not run: it needs the option %s", file, processesOption))
+		}
+	}
+}
