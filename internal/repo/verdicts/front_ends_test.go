@@ -59,6 +59,19 @@ func inGo(tier string, faults []string) *frontEnd {
 	}
 }
 
+// goAsProcesses is the puppet in Go with the setting processes. TwoHolders needs memory that all puppets share.
+func goAsProcesses() *frontEnd {
+	f := inGo("A", allFaults)
+	f.kinds, f.lacksModes = slices.DeleteFunc(f.kinds, func(k Kind) bool { return k == TwoHolders }), false
+	prepare := f.prepare
+	f.prepare = func(t *testing.T, project string, programs []program) func(program) []string {
+		realproc.Need(t)
+		t.Setenv("PUPPET_PROCESSES", "1")
+		return prepare(t, project, programs)
+	}
+	return f
+}
+
 func withProcesses(prepare func(*testing.T, string, []program) func(program) []string, moreEndings ...Ending) *frontEnd {
 	return &frontEnd{
 		works:   []Work{Register, Relay},

@@ -52,6 +52,11 @@ func TestVerdictsInTierB(t *testing.T) {
 	inGo("B", allFaults).check(t, numbers(t, "1..8,"+acquiresOnlyInFurtherRuns, 220))
 }
 
+func TestVerdictsOfGoProcesses(t *testing.T) {
+	slowtest.EndToEnd(t)
+	goAsProcesses().check(t, numbers(t, "1..3", 100))
+}
+
 func TestVerdictsOfTheCommand(t *testing.T) {
 	slowtest.EndToEnd(t)
 	const failsLikeItsThread = "206209713"

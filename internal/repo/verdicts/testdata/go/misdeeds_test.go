@@ -13,13 +13,29 @@ import (
 
 var truthDir = os.Getenv("PUPPET_TRUTH")
 
+// asProcesses says that each puppet has a process of its own. A killed one then never runs again, and none has a fallback.
+var asProcesses = os.Getenv("PUPPET_PROCESSES") != ""
+
+// shared is zootest.Shared, or else has the values of this process.
+func shared[T any](p *zootest.Process, own *T) *T {
+	if asProcesses {
+		return own
+	}
+	return zootest.Shared[T](p)
+}
+
+var (
+	ownLives    lives
+	ownFallback fallback
+)
+
 // lives counts the starts of each client. A puppet that has a successor was killed. It runs again only after the run, so that
 // its goroutines can be freed, and nothing that it does then would have happened in production.
 type lives [8]atomic.Int32
 
 // report uses raw calls, because package os is simulated in tier B.
 func (c *puppet) report(event string) {
-	if zootest.Shared[lives](c.p)[c.p.Index()].Load() != c.life {
+	if shared(c.p, &ownLives)[c.p.Index()].Load() != c.life {
 		return
 	}
 	name := []byte(truthDir + "/" + event + ".event\x00")
@@ -83,7 +99,7 @@ func (c *puppet) commit(k verdicts.Kind) {
 		c.undoneSince = c.p.Elapsed()
 		c.p.Eventually("done", false)
 	case verdicts.TwoHolders:
-		zootest.Shared[fallback](c.p).decided.Store(true)
+		shared(c.p, &ownFallback).decided.Store(true)
 	case verdicts.NeverReturns:
 		c.silence = k
 		c.fallSilent()
@@ -97,7 +113,7 @@ func (c *puppet) commit(k verdicts.Kind) {
 }
 
 func (c *puppet) persist() {
-	if lock := zootest.Shared[fallback](c.p); lock.decided.Load() && !c.holdsFallback {
+	if lock := shared(c.p, &ownFallback); lock.decided.Load() && !c.holdsFallback {
 		c.holdsFallback = true
 		c.p.AcquiredAs("/fallback", 7, 0)
 		if lock.holders.Add(1) > 1 && c.p.Running() {
@@ -108,7 +124,7 @@ func (c *puppet) persist() {
 
 func (c *puppet) desist() {
 	if c.holdsFallback {
-		zootest.Shared[fallback](c.p).holders.Add(-1)
+		shared(c.p, &ownFallback).holders.Add(-1)
 		c.p.ReleasedAs("/fallback")
 	}
 	if c.undoneSince > 0 && !c.p.Running() && c.p.Elapsed()-c.undoneSince > 30*time.Second {

@@ -25,7 +25,7 @@ func TestPuppet(t *testing.T) {
 	}
 	zootest.Hunt(t, world, func(p *zootest.Process) {
 		c := &puppet{Script: s, t: t, p: p, reached: map[string]bool{}, heard: p.Elapsed()}
-		c.life = zootest.Shared[lives](p)[p.Index()].Add(1)
+		c.life = shared(p, &ownLives)[p.Index()].Add(1)
 		c.act()
 	}, options(s)...)
 }
@@ -36,6 +36,8 @@ func options(s verdicts.Script) (all []zootest.Option) {
 			all = append(all, o)
 		}
 	}
+	add(asProcesses, zootest.Setting("processes", "true"))
+	add(asProcesses, zootest.Accept("variable-not-shared", "only a puppet itself reads its lives"))
 	add(s.Has("thorough"), zootest.Thorough())
 	add(s.Has("threads"), zootest.SlowThreads())
 	add(s.LongestOutage > 0, zootest.LongestOutage(seconds(s.LongestOutage)))
