@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"runtime"
 	"testing"
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
@@ -71,9 +72,12 @@ func Programs(t testing.TB, names ...string) (l Layer) {
 	return l
 }
 
-// New returns an image for linux/amd64. Its layers are not compressed.
+// Other is the architecture whose images this machine cannot run.
+var Other = map[string]string{"amd64": "arm64", "arm64": "amd64"}[runtime.GOARCH]
+
+// New returns an image for this machine. Its layers are not compressed.
 func New(t testing.TB, config Config, layers ...Layer) v1.Image {
-	image, err := mutate.ConfigFile(empty.Image, &v1.ConfigFile{OS: "linux", Architecture: "amd64", Config: config})
+	image, err := mutate.ConfigFile(empty.Image, &v1.ConfigFile{OS: "linux", Architecture: runtime.GOARCH, Config: config})
 	require.NoError(t, err)
 	for _, l := range layers {
 		var archive bytes.Buffer

@@ -15,6 +15,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
+	ti "github.com/zoobreak/zoobreak/internal/testkit/testimage"
 )
 
 // load reads compose.yaml among the files. Every image exists, unless it would have to be built.
@@ -80,7 +81,7 @@ func TestAKeyThatWouldChangeTheResultIsNamed(t *testing.T) {
 		"a: {build: .}":                                              "services.a.build: zoobreak builds no image, so run docker compose build first (there is no shop-a)",
 		"a: {image: a, pid: host}":                                   "services.a.pid: ",
 		"a: {image: a, credential_spec: {file: x}}":                  "services.a.credential_spec: it is not simulated",
-		"a: {image: a, platform: linux/arm64}":                       "services.a.platform: ",
+		"a: {image: a, platform: linux/" + ti.Other + "}":            "services.a.platform: ",
 		"a: {image: a, extra_hosts: [db=10.1.1.1]}":                  "services.a.extra_hosts: ",
 		"a: {image: a, ipc: host}":                                   "services.a.ipc: ",
 		"a: {image: a, volumes: ['./engine.sock:/engine.sock']}":     "services.a.volumes: ",

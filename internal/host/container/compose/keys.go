@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -79,12 +80,18 @@ func (c *converter) checkKeys(s types.ServiceConfig) error {
 	return nil
 }
 
+func fitsThisMachine(platform string) bool {
+	_, processor, _ := strings.Cut(platform, "/")
+	processor = strings.NewReplacer("x86_64", "amd64", "aarch64", "arm64").Replace(processor)
+	return processor == "" || strings.HasPrefix(processor, runtime.GOARCH)
+}
+
 func checkValues(s types.ServiceConfig) (key string, err error) {
 	if !slices.Contains([]string{"", "bridge", "default"}, s.NetworkMode) {
 		return "network_mode", fmt.Errorf("%q is not simulated: %s, which the others reach by the service's name", s.NetworkMode, ownHost)
 	}
-	if _, processor, _ := strings.Cut(s.Platform, "/"); processor != "" && processor != "x86_64" && !strings.HasPrefix(processor, "amd64") {
-		return "platform", fmt.Errorf("it is %s, and zoobreak runs only linux/amd64", s.Platform)
+	if !fitsThisMachine(s.Platform) {
+		return "platform", fmt.Errorf("it is %s, and here zoobreak runs only linux/%s", s.Platform, runtime.GOARCH)
 	}
 	if !slices.Contains([]string{"", "private", "shareable"}, s.Ipc) {
 		return "ipc", errors.New(ownHost)

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,7 +24,7 @@ import (
 const descriptionFile = "image.json"
 
 // platform is the only one whose programs can run.
-var platform = v1.Platform{OS: "linux", Architecture: "amd64"}
+var platform = v1.Platform{OS: "linux", Architecture: runtime.GOARCH}
 
 func (s Store) load(digest string) (*container.Image, error) {
 	hash, err := v1.NewHash(digest)
@@ -78,7 +79,7 @@ func isOutdated(m *container.Image) bool {
 }
 
 func wrongPlatform(has ...string) error {
-	return fmt.Errorf("it is for %s, and zoobreak runs only %s; pull or build it with --platform %[2]s", strings.Join(has, " and "), platform)
+	return fmt.Errorf("it is for %s, and here zoobreak runs only %s; pull or build it with --platform %[2]s", strings.Join(has, " and "), platform)
 }
 
 // install makes the directory of an image. The caller has its lock, so whatever is there is left from a process that has died.

@@ -64,19 +64,21 @@ func archived(t *testing.T, dir string) (file string) {
 	return file
 }
 
-func TestAnArchiveGivesItsPlainestAMD64(t *testing.T) {
+func TestAnArchiveGivesItsPlainestVariant(t *testing.T) {
+	own, other := platform.String(), "linux/"+ti.Other
+	levels := map[string][]string{"amd64": {"/v2", "/v3", "/v4"}, "arm64": {"/v8.2", "/v9", "/v9.2"}}[platform.Architecture]
 	for _, platforms := range [][]string{
-		{"linux/arm64", "linux/amd64"}, {"linux/amd64/v4", "linux/amd64"}, {"linux/amd64/v3", "linux/amd64/v2"},
+		{other, own}, {own + levels[2], own}, {own + levels[1], own + levels[0]}, {own + levels[0], own + "/" + baseline},
 	} {
 		dir, _ := exported(t, platforms...)
 		for _, reference := range []string{dir, archived(t, dir), archived(t, dir) + ":example.org/app:1"} {
 			assert.Equal(t, platforms[1], versionOf(t, newStore(t), reference, ""))
 		}
 	}
-	dir, manifests := exported(t, "linux/arm64", "linux/amd64")
+	dir, manifests := exported(t, other, own)
 	require.NoError(t, os.Remove(filepath.Join(dir, blobOf(manifests[1].Config))))
 	_, err := newStore(t).Open(archived(t, dir), "")
-	assert.ErrorContains(t, err, "it is for linux/arm64", "the engine had not pulled the other platform")
+	assert.ErrorContains(t, err, "it is for "+other, "the engine had not pulled the other platform")
 }
 
 func TestEachLayerAndTheArchiveHaveTheirOwnCompression(t *testing.T) {
@@ -92,11 +94,11 @@ func TestEachLayerAndTheArchiveHaveTheirOwnCompression(t *testing.T) {
 			require.NoError(t, os.WriteFile(to, b.Bytes(), 0o644))
 		}
 		for i := range 2 {
-			dir, manifests := exported(t, "linux/amd64")
+			dir, manifests := exported(t, platform.String())
 			layer := filepath.Join(dir, blobOf(manifests[0].Layers[i]))
 			compress(layer, layer)
 			compress(archived(t, dir), dir+"/app.tar"+extension)
-			assert.Equal(t, "linux/amd64", versionOf(t, newStore(t), "app.tar"+extension, dir))
+			assert.Equal(t, platform.String(), versionOf(t, newStore(t), "app.tar"+extension, dir))
 		}
 	}
 	_, _, err := decompress(bytes.NewReader(xzMagic))

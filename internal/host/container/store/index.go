@@ -61,8 +61,8 @@ func hasTag(d v1.Descriptor, tag string) bool {
 	return tag == tagOf(d) || err == nil && saved.Name() == wanted.Name()
 }
 
-// baseline is the variant of amd64 that every processor runs.
-const baseline = "v1"
+// baseline is the variant that every processor of this architecture runs.
+var baseline = map[string]string{"amd64": "v1", "arm64": "v8"}[platform.Architecture]
 
 func levelOf(p *v1.Platform) string {
 	if p == nil {

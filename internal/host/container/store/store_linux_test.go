@@ -41,8 +41,8 @@ func version(t *testing.T, text string) v1.Image {
 	return ti.New(t, ti.Config{}, ti.Layer{ti.File("version", text)})
 }
 
-func forARM(t *testing.T) v1.Image {
-	image, err := mutate.ConfigFile(empty.Image, &v1.ConfigFile{OS: "linux", Architecture: "arm64"})
+func forOther(t *testing.T) v1.Image {
+	image, err := mutate.ConfigFile(empty.Image, &v1.ConfigFile{OS: "linux", Architecture: ti.Other})
 	require.NoError(t, err)
 	return image
 }
@@ -120,7 +120,7 @@ func TestABadImageGetsOneErrorAndLeavesNothing(t *testing.T) {
 	for i := range s.MaxEntries + 1 {
 		many = append(many, ti.Dir(fmt.Sprint(i)))
 	}
-	ti.Save(t, dir+"/arm.tar", forARM(t))
+	ti.Save(t, dir+"/other.tar", forOther(t))
 	ti.Save(t, dir+"/large.tar", version(t, strings.Repeat("x", 1<<20+1)))
 	ti.Save(t, dir+"/many.tar", ti.New(t, ti.Config{}, many))
 	ti.Save(t, dir+"/good.tar", version(t, "intact"))
@@ -129,7 +129,7 @@ func TestABadImageGetsOneErrorAndLeavesNothing(t *testing.T) {
 	require.NoError(t, os.WriteFile(dir+"/flipped.tar", bytes.Replace(good, []byte("intact"), []byte("broken"), 1), 0o666))
 	require.NoError(t, os.WriteFile(dir+"/cut.tar", good[:2000], 0o666))
 	for reference, want := range map[string]string{
-		"arm.tar":     "the image arm.tar: it is for linux/arm64, and zoobreak runs only linux/amd64",
+		"other.tar":   "the image other.tar: it is for linux/" + ti.Other + ", and here zoobreak runs only " + platform.String(),
 		"large.tar":   "exceed the limit of 1 MiB",
 		"many.tar":    "exceeds the limit of 30 files",
 		"flipped.tar": "layer 1 of 1: it is damaged: its content does not have the digest",
@@ -253,7 +253,7 @@ func TestPulls(t *testing.T) {
 		tag, err := name.NewTag(app)
 		require.NoError(t, err)
 		index := mutate.AppendManifests(empty.Index,
-			mutate.IndexAddendum{Add: forARM(t), Descriptor: v1.Descriptor{Platform: &v1.Platform{OS: "linux", Architecture: "arm64"}}},
+			mutate.IndexAddendum{Add: forOther(t), Descriptor: v1.Descriptor{Platform: &v1.Platform{OS: "linux", Architecture: ti.Other}}},
 			mutate.IndexAddendum{Add: version(t, text), Descriptor: v1.Descriptor{Platform: &platform}})
 		require.NoError(t, remote.WriteIndex(tag, index, remote.WithAuth(&authn.Basic{Username: "a", Password: "b"})))
 		requests.Store(0)
