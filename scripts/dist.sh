@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the packages that docs/install.md lists. On Debian it needs python3, npm and maven. Variables:
 #
-#   PLATFORMS  any of linux/amd64 (the default), linux/arm64, darwin/amd64 and darwin/arm64
+#   PLATFORMS  any of linux/amd64, linux/arm64, darwin/amd64 and darwin/arm64; the default is Linux on this architecture
 #   FORMATS    any of archive, deb, wheel, npm and maven; the default is all, but maven only where Maven is installed
 #   VERSION    such as v1.2.3 or v1.2.3-rc.1; the default comes from git
 #   BINARY     a binary to package as it is, for one platform
@@ -21,7 +21,7 @@ root=$(cd "$(dirname "$0")/.." && pwd)
 packages=$root/cmd/zoobreak/packages
 dist=$(absolute "${DIST:-$root/dist}")
 binary=${BINARY:+$(absolute "$BINARY")}
-read -ra platforms <<<"${PLATFORMS:-linux/amd64}"
+read -ra platforms <<<"${PLATFORMS:-linux/$(go env GOHOSTARCH)}"
 read -ra formats <<<"${FORMATS:-archive deb wheel npm}"
 if [ -z "${FORMATS:-}" ]; then
   if command -v mvn >/dev/null; then formats+=(maven); else echo "dist: mvn is missing, so the Maven artifact is left out" >&2; fi
@@ -146,15 +146,22 @@ pack_npm() {
   mv "$tree"/zoobreak-*.tgz "$out/zoobreak_${version}_${os}_$cpu.tgz"
 }
 
-# The one artifact is for the platform that has the simulator. Elsewhere, mvn install builds one for its host.
+# The one artifact has the command of each platform with the simulator. Elsewhere, mvn install builds one for its host.
 pack_maven() {
-  [ "$platform" = linux/amd64 ] || return 0
-  local tree=$work/maven
-  put "$work/bundle" "$work/zoobreak" "$work"/legal/*
+  [ "$os" = linux ] || return 0
+  if [ -e "$scratch/bundle" ]; then
+    install -m 755 "$work/zoobreak" "$scratch/bundle/zoobreak-other"
+  else
+    put "$scratch/bundle" "$work/zoobreak" "$work"/legal/*
+  fi
+}
+
+build_maven() {
+  local tree=$scratch/maven
   mkdir -p "$tree"
   cp -R "$packages/java/src" "$tree"
   sed "s|<version>.*-SNAPSHOT</version>|<version>$version</version>|" "$packages/java/pom.xml" >"$tree/pom.xml"
-  mvn -B -q -f "$tree" -Dbundle="$work/bundle" -Dmaven.test.skip -Dproject.build.outputTimestamp="$SOURCE_DATE_EPOCH" package >&2
+  mvn -B -q -f "$tree" -Dbundle="$scratch/bundle" -Dmaven.test.skip -Dproject.build.outputTimestamp="$SOURCE_DATE_EPOCH" package >&2
   cp "$tree/target/zoobreak-$version.jar" "$out"
   put "$out/maven" "$tree/target/zoobreak-$version"-{sources,javadoc}.jar # dist/*.jar must remain one file
   cp "$tree/pom.xml" "$out/zoobreak-$version.pom"
@@ -170,6 +177,7 @@ for platform in "${platforms[@]}"; do
   prepare
   for format in "${formats[@]}"; do "pack_$format"; done
 done
+[ ! -e "$scratch/bundle" ] || build_maven
 (cd "$out" && sha256sum zoobreak* >SHA256SUMS)
 
 # Packages of an earlier version would match the same patterns.

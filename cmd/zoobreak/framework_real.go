@@ -4,7 +4,10 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/realrun"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -12,15 +15,32 @@ import (
 
 // withoutSimulator returns the result of a test on a platform that has none, or nil. No pipeline may be green without having run.
 func withoutSimulator(f framework, platform string) *testResult {
-	if platform == "linux/amd64" || isReal() {
+	if platform == "linux/amd64" || platform == "linux/arm64" || isReal() {
 		return nil
 	}
 	r, option := &testResult{}, frameworkTerms[f].real
-	r.conclude(testSkipped, "the simulator needs linux/amd64, and this is %s; %s replays saved plans on ordinary processes", platform, option)
+	r.conclude(testSkipped, "the simulator needs Linux on amd64 or arm64, and this is %s; %s replays saved plans on ordinary processes", platform, option)
 	if os.Getenv("CI") != "" {
 		r.conclude(testBroken, "%s; the test is not skipped, because CI is set", r.Headline)
+	} else if !strings.HasPrefix(platform, "linux/") {
+		r.conclude(testSkipped, "%s. %s", r.Headline, self.InContainer(buildLine(f)))
 	}
 	return r
+}
+
+// buildLine returns the line of shell that runs the project's tests in the dev container.
+func buildLine(f framework) string {
+	switch {
+	case f == "junit":
+		return "mvn test"
+	case f != "pytest":
+		return cmdline.Program("zoobreak").With(os.Args[1:]...).String()
+	case exists("requirements.txt"):
+		return "pip install -r requirements.txt && pytest"
+	case exists("pyproject.toml") || exists("setup.py"):
+		return "pip install . && pytest"
+	}
+	return "pytest"
 }
 
 const thisPlatform = runtime.GOOS + "/" + runtime.GOARCH

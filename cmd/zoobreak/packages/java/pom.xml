@@ -230,5 +230,41 @@
         </plugins>
       </build>
     </profile>
+    <!-- A Mac has no simulator, so its jar also gets the command for Linux, which runs in its containers. -->
+    <profile>
+      <id>go-build-for-containers</id>
+      <activation>
+        <os>
+          <family>mac</family>
+        </os>
+        <property>
+          <name>!bundle</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>command-for-containers</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>go</executable>
+                  <environmentVariables>
+                    <GOOS>linux</GOOS>
+                  </environmentVariables>
+                  <commandlineArgs>build "-ldflags=-s -w" -o "${bundle}/zoobreak-other" ../..</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

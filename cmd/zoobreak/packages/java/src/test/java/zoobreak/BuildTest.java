@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import example.Samples;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.Paths;
@@ -131,10 +133,27 @@ class BuildTest {
         assertThrows(IllegalStateException.class, () -> Zoobreak.read("counter"));
     }
 
+    private static ByteBuffer header(int magic, int machine) {
+        return ByteBuffer.allocate(20).order(ByteOrder.LITTLE_ENDIAN).putInt(0, magic).putShort(18, (short) machine);
+    }
+
+    @Test
+    void eachHostTakesItsOwnCommand() {
+        ByteBuffer[] commands = {header(0x464c457f, 62), header(0x464c457f, 183), header(0xfeedfacf, 0)};
+        String[][] hosts = {{"Linux", "amd64"}, {"Linux", "aarch64"}, {"Mac OS X", "aarch64"}};
+        for (int host = 0; host < hosts.length; host++) {
+            for (int command = 0; command < commands.length; command++) {
+                assertEquals(host == command, Binary.runsOn(hosts[host][0], hosts[host][1], commands[command]), host + ", " + command);
+            }
+        }
+    }
+
     @Test
     void anotherHostSkipsExceptInAPipeline() {
         assertFalse(Binary.whyNoSimulator("Linux", "amd64", Collections.singletonMap("CI", "true")).isPresent());
-        assertTrue(Binary.whyNoSimulator("Linux", "aarch64", Collections.emptyMap()).get().contains("aarch64; -Dzoobreak.real"));
+        assertFalse(Binary.whyNoSimulator("Linux", "aarch64", Collections.emptyMap()).isPresent());
+        assertTrue(Binary.whyNoSimulator("Linux", "riscv64", Collections.emptyMap()).get().contains("riscv64; -Dzoobreak.real"));
+        assertTrue(Binary.whyNoSimulator("Mac OS X", "aarch64", Collections.emptyMap()).get().matches(".*: docker run .*-\\d+ mvn test"));
         assertThrows(IllegalStateException.class, () -> Binary.whyNoSimulator("Mac OS X", "x86_64", Collections.singletonMap("CI", "true")));
     }
 }
