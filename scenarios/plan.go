@@ -22,6 +22,9 @@ import (
 // PlanVersion is the version of the plan format that this code writes.
 const PlanVersion = 1
 
+// thisArchitecture is for the functions in which engine is a number.
+const thisArchitecture = engine.ThisArchitecture
+
 // Plan is one drawn instance of a scenario: everything that a run depends on, as data.
 // Equal plans of an exact scenario run alike, event for event. Plans can be edited.
 type Plan struct {
@@ -76,6 +79,8 @@ type Plan struct {
 
 	// Engine is the engine that drew a plan with guests. The plan runs by its rules, and without one by those of engine 5.
 	Engine int `json:"engine,omitempty"`
+	// Architecture is that of the machine on which a plan of real processes was drawn or saved. Without it, that is amd64.
+	Architecture string `json:"architecture,omitempty"`
 	// TimeZone is "UTC", the variable TZ of real processes whose role does not set it. Without it they get UTC0, which names no file of zones.
 	TimeZone string `json:"time_zone,omitempty"`
 	// FromReady says that the duration and the times of faults count from the instant at which the system is ready.

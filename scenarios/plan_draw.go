@@ -54,6 +54,7 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 	}
 	if kind.commands {
 		p.Finish, p.LeanJVM, p.LocalServer = s.finishingRoles(), s.runsJava(), s.losesReplies()
+		p.Architecture = thisArchitecture
 		if kind.apache == nil || kind.guestClients { // Apache's servers alone do not need it
 			p.TimeZone = timeZone
 		}

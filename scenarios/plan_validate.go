@@ -39,6 +39,8 @@ func (p *Plan) Validate() error {
 		return fmt.Errorf("version is %d; this zoobreak reads %d", p.Version, PlanVersion)
 	case !engine.Known(p.Engine):
 		return fmt.Errorf("engine is %d; this zoobreak has engine %d", p.Engine, Engine)
+	case !slices.Contains([]string{"", "amd64", "arm64"}, p.Architecture):
+		return fmt.Errorf(`architecture is %q; it must be "amd64" or "arm64"`, p.Architecture)
 	case p.TimeZone != "" && p.TimeZone != timeZone:
 		return fmt.Errorf("time_zone is %q; it can only be %q. For another zone, set TZ in the env of a role", p.TimeZone, timeZone)
 	case p.LocalServer && !p.hasNoService():

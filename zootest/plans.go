@@ -52,6 +52,8 @@ func (h *hunt) tellAlone(x regression.Plan) {
 		}
 	case campaign.Drifted:
 		h.warnOfDrift(1, 1)
+	case campaign.Foreign:
+		h.t.Skip("zootest: the plan is of another architecture, and shows nothing here")
 	}
 }
 
@@ -147,6 +149,8 @@ func (h *hunt) tell(x regression.Plan) {
 	case campaign.Drifted:
 		h.t.Log(printable.Sprintf("%s: drifted: %s. It tests nothing now. To look for another plan with the same failure: %s", x.File, x.Says, plansCommand("--refresh")))
 		h.annotate("warning", "zootest: a saved plan has drifted", x.File+": "+x.Says)
+	case campaign.Foreign:
+		h.t.Log(printable.Sprintf("%s: foreign: %s", x.File, x.Says))
 	case campaign.Fixed:
 		h.t.Log(printable.Sprintf("%s: this plan does not fail: %s", x.File, strings.Join(append([]string{x.Says}, x.Excused()...), ". ")))
 	case campaign.Expected:
@@ -167,11 +171,17 @@ func (h *hunt) concludeFromPlans(all []regression.Plan) {
 	case slices.ContainsFunc(all, func(x regression.Plan) bool { return x.Decides }):
 	case h.test.Expect != "":
 		h.t.Errorf("zootest: %q is expected, and no plan shows it", h.test.Expect)
-	case !slices.ContainsFunc(all, func(x regression.Plan) bool { return x.State != campaign.Drifted }):
+	case allAre(all, campaign.Foreign):
+		h.t.Skip("zootest: all its saved plans are of another architecture and show nothing here, and it has no seeds")
+	case allAre(all, campaign.Drifted, campaign.Foreign):
 		h.t.Error("zootest: nothing was tested: all saved plans have drifted, and there are no seeds")
 	default:
 		for _, line := range h.notShared() {
 			h.t.Log(line)
 		}
 	}
+}
+
+func allAre(plans []regression.Plan, states ...campaign.State) bool {
+	return !slices.ContainsFunc(plans, func(x regression.Plan) bool { return !slices.Contains(states, x.State) })
 }

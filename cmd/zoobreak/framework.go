@@ -97,8 +97,9 @@ type frameworkTest struct {
 	progress *testProgress
 	result   testResult
 
-	passedPlans int
-	hasFinding  atomic.Bool // a seed has failed
+	passedPlans  int
+	foreignPlans int
+	hasFinding   atomic.Bool // a seed has failed
 }
 
 // runTest returns the *testResult as its error, unless the test could not be run.

@@ -60,6 +60,9 @@ func (t *frameworkTest) showPlan(p regression.Plan) error {
 		t.report(p.Found, p.File, outOfPlan(t.out, p.File))
 	case p.State == campaign.Drifted:
 		t.result.warn(warnings.PlanUntested, filepath.Base(file), "the plan %s has drifted, and tests nothing: %s", file, p.Says)
+	case p.State == campaign.Foreign:
+		t.foreignPlans++
+		t.result.printf("%s: %s: %s\n", file, p.State, p.Says)
 	case p.State != campaign.Fails:
 		t.passedPlans++
 		if t.set.Verbose || t.set.Seeds == settings.NoSeeds || p.State != campaign.Fixed { // otherwise the headline counts it
@@ -85,6 +88,8 @@ func (t *frameworkTest) concludeFromPlans() {
 		r.conclude(testSkipped, "it has no saved plans to run, and no seeds")
 	case t.set.Expect != "":
 		r.conclude(testFailed, "%q is expected, and no plan shows it", t.set.Expect)
+	case t.foreignPlans == r.Plans:
+		r.conclude(testSkipped, "all its saved plans are of another architecture and show nothing here, and it has no seeds")
 	case t.passedPlans == 0:
 		r.conclude(testUndecided, "nothing was tested: %s", r.pending[len(r.pending)-1].Message)
 	default:

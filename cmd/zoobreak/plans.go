@@ -35,6 +35,7 @@ those that Go tests have saved under testdata/zoobreak of the given packages (de
   expected    it shows what its test expects or accepts
   fixed       neither it nor its neighbors show the failure: it is a regression test
   drifted     its faults no longer do what they did, and its neighbors cannot decide: it tests nothing
+  foreign     it was saved on another architecture, and shows nothing on this one
   unreadable  it is not a plan, or its test cannot run it
 
 Neighbors are plans near a saved one, which find its failure again after the code has changed. With the program
@@ -113,7 +114,16 @@ func plans(c *cobra.Command, args []string, f plansFlags) error {
 	} else {
 		printKept(c, all)
 	}
-	return exitWithEach(all)
+	return exitWithPlans(all)
+}
+
+// exitWithPlans leaves out the foreign plans if there are others: a team with both architectures has some in every folder.
+func exitWithPlans(all []keptLine) error {
+	own := slices.DeleteFunc(slices.Clone(all), func(l keptLine) bool { return l.State == campaign.Foreign })
+	if len(own) == 0 {
+		return exitWithEach(all)
+	}
+	return exitWithEach(own)
 }
 
 // keeper is a package, and those of its saved plans that one build of its tests can run.
@@ -263,6 +273,10 @@ func printKept(c *cobra.Command, all []keptLine) {
 		printable.Fprintf(w, "%s\t%s\t%s\t%s\n", l.State, cmp.Or(l.Package, filepath.Dir(l.File)), filepath.Base(l.File), says)
 	}
 	w.Flush()
-	fmt.Fprintf(c.OutOrStdout(), "%s: %d fail, %d expected, %d fixed, %d drifted, %d unreadable\n", count(len(all), "plan"),
-		counts[campaign.Fails], counts[campaign.Expected], counts[campaign.Fixed], counts[campaign.Drifted], counts[campaign.Unreadable])
+	foreign := ""
+	if n := counts[campaign.Foreign]; n > 0 {
+		foreign = fmt.Sprintf(", %d foreign", n)
+	}
+	fmt.Fprintf(c.OutOrStdout(), "%s: %d fail, %d expected, %d fixed, %d drifted, %d unreadable%s\n", count(len(all), "plan"),
+		counts[campaign.Fails], counts[campaign.Expected], counts[campaign.Fixed], counts[campaign.Drifted], counts[campaign.Unreadable], foreign)
 }

@@ -96,7 +96,7 @@ func (f *plansFlags) runFolders(c *cobra.Command, folders []string) error {
 	if err := savePlansJUnit(f.junit, all); err != nil {
 		return internal(err)
 	}
-	return exitWithEach(all)
+	return exitWithPlans(all)
 }
 
 func (f *plansFlags) addTo(c *cobra.Command, folders []string) error {
@@ -275,6 +275,8 @@ func savePlansJUnit(file string, all []keptLine) error {
 		switch v := verdict.Decide(l.Result()); {
 		case l.shown != nil:
 			t.Findings = []reports.Finding{*l.shown}
+		case l.State == campaign.Foreign:
+			t.Skipped = l.Says
 		case v.Status != verdict.Pass:
 			t.Error = v.Explain(false)
 		}

@@ -156,6 +156,9 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 	if err := cmp.Or(s.show(c, path, o, flags.out), printEvidence(c, x, evidence)); err != nil {
 		return internal(err)
 	}
+	if x.State == campaign.Foreign {
+		return exitWith(campaign.Kept{State: x.State, Says: x.Says}.Result())
+	}
 	if r := s.record; r != nil && r.Inputs == nil && r.Exact && r.Mismatches == 0 && flags.until == 0 && x.Note == "" && (!settingsOf(s.scenario).Apache || len(r.Commands) > 0) && r.Digest != o.Digest && !r.Edited(s.plan) {
 		if s.test == nil && len(r.Commands) == 0 {
 			return exit{exitInternal, fmt.Sprintf("this replay has digest %s, the saved run had %s, and the scenario is deterministic: was the plan saved by another version?", o.Digest, r.Digest)}

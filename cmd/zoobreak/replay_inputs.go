@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"runtime"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/engine"
@@ -13,6 +14,9 @@ import (
 func changedInputs(r *campaign.Repro, run *outcome.Outcome) string {
 	saved := campaign.Record{PlanSum: r.PlanSum}
 	if r.Inputs == nil || !run.Exact || run.History == nil || r.Digest == run.Digest || saved.Edited(r.Plan) {
+		return ""
+	}
+	if engine.ArchitectureOf(r.Plan.Architecture) != runtime.GOARCH { // all files differ, and the plan's state says why
 		return ""
 	}
 	note := fmt.Sprintf("this replay has digest %s and the saved run had %s: %v", run.Digest, r.Digest, r.Inputs.Compare(run.History.Inputs))

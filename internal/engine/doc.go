@@ -2,7 +2,7 @@
 // engine that drew it, and must keep its digest and its signatures for ever.
 //
 // Owns: the rules, each of which is a behavior that a later engine corrected, and the table of the engines that have them.
-// No other code compares engine numbers.
+// No other code compares engine numbers. It also says how a plan names its architecture.
 //
 // Does not own: the behaviors. The code that a rule affects reads its field.
 //

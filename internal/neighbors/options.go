@@ -11,7 +11,7 @@ type When int
 // The values of When.
 const (
 	Never     When = iota // only the exact plan runs
-	IfDrifted             // a plan of real processes whose faults no longer do what they did
+	IfDrifted             // a plan of real processes whose faults no longer do what they did, or that is of another architecture
 	IfSaved               // a plan that says what it showed, and has not been edited since
 	Always                // any plan: it is a regression test
 )

@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/inputs"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -14,14 +15,19 @@ func inputsOf(o *outcome.Outcome) *inputs.Sums {
 	return inputs.Sum(o.History.Inputs)
 }
 
-// withCheckout returns a plan as it is saved: with what the finding's run saw of this copy of the project. The plans of a
-// hunt's result lack that, so that shards from different copies merge.
-func (f *Found) withCheckout(p *scenarios.Plan) *scenarios.Plan {
-	if f.Outcome == nil || f.Outcome.History == nil || f.Outcome.History.Checkout == nil {
+// asSaved returns a plan with what the finding's run saw of this copy of the project. The plans of a hunt's result lack that, so
+// that shards from different copies merge. It also names this architecture, since it may come from a foreign plan.
+func (f *Found) asSaved(p *scenarios.Plan) *scenarios.Plan {
+	if f.Outcome == nil {
 		return p
 	}
 	saved := *p
-	saved.Checkout = f.Outcome.History.Checkout
+	if f.Outcome.Calls > 0 {
+		saved.Architecture = engine.ThisArchitecture
+	}
+	if log := f.Outcome.History; log != nil && log.Checkout != nil {
+		saved.Checkout = log.Checkout
+	}
 	return &saved
 }
 

@@ -93,7 +93,9 @@ func (g *regression) check() (c checked, err error) {
 	if err != nil || g.shown.Until != 0 {
 		return c, err
 	}
-	if !g.edited {
+	if isForeign(g.plan, c.Exact) {
+		c.Note = foreignOrigin(g.plan) + ", so its signature is compared, not its digest"
+	} else if !g.edited {
 		c.Replayed, err = g.allowForOtherBuild(c.Replayed)
 	}
 	if err != nil || g.fails(&c.Classified) {
@@ -106,7 +108,9 @@ func (g *regression) check() (c checked, err error) {
 	}
 	// A fault that no longer fires may hide the bug. Only with the original is enough known to try all that led to it.
 	standIn := c.Evidence != nil && c.Evidence.Decides() && (len(lost) == 0 || set.HasOriginal())
-	if !g.hasOtherSettings(&c) {
+	if isForeign(g.plan, c.Exact) {
+		g.concludeForeign(&c)
+	} else if !g.hasOtherSettings(&c) {
 		g.conclude(&c, lost, standIn)
 	}
 	return c, nil

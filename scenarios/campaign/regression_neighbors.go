@@ -20,7 +20,7 @@ func (g *regression) wantsNeighbors(exact *outcome.Outcome, lost []string) bool 
 	switch {
 	case exact.Verdict == outcome.Unknown && !isVacuous(exact): // they would meet the same limit
 		return false
-	case g.hasDrifted(exact, lost):
+	case g.hasDrifted(exact, lost) || isForeign(g.plan, exact):
 		return g.When >= neighbors.IfDrifted
 	case g.record != nil && !g.edited:
 		return g.When >= neighbors.IfSaved
@@ -59,6 +59,9 @@ func (g *regression) search(c *checked, lost []string) (set *neighbors.Set, err 
 	c.Asides = seen.mayBeBugs(c.Exact)
 	if err == nil && c.Evidence.Recurs() {
 		c.Note = "the plan itself passes, but " + c.Evidence.String() + "; the one that fails is shown instead"
+		if isForeign(g.plan, c.Exact) {
+			c.Note = foreignOrigin(g.plan) + "; " + c.Note
+		}
 	}
 	return set, err
 }

@@ -56,7 +56,7 @@ type Repro struct {
 func (f *Found) Repro(pkg string) *Repro {
 	r := &Repro{
 		Version: ReproVersion, Package: pkg, Tags: f.Tags, Rule: f.Finding.Rule, Class: f.Finding.Class, Signature: f.Finding.Signature,
-		Tier: f.Scenario.Tier(), Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(), Plan: f.withCheckout(f.Plan),
+		Tier: f.Scenario.Tier(), Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(), Plan: f.asSaved(f.Plan),
 	}
 	if f.Outcome != nil {
 		r.Digest, r.PlanSum = f.Outcome.Digest, sumOf(f.Plan)

@@ -90,10 +90,10 @@ func (f *Found) Record() Record {
 // Edited reports whether a plan is known to be another than the one that the record is of. Older records do not know.
 func (r *Record) Edited(p *scenarios.Plan) bool { return r.PlanSum != "" && r.PlanSum != sumOf(p) }
 
-// sumOf leaves out the checkout, which saving adds.
+// sumOf leaves out the checkout and the architecture, which saving sets.
 func sumOf(p *scenarios.Plan) string {
 	drawn := *p
-	drawn.Checkout = nil
+	drawn.Checkout, drawn.Architecture = nil, ""
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(drawn.JSON()))
 }
 
@@ -143,7 +143,7 @@ func (f *Found) SaveAs(out, name string) error {
 		name string
 		data []byte
 	}{
-		{PlanFile, f.withCheckout(f.Plan).JSON()}, {OriginalFile, withoutFileTimes(*f.withCheckout(f.Original)).JSON()}, {FindingFile, Encode(record)},
+		{PlanFile, f.asSaved(f.Plan).JSON()}, {OriginalFile, withoutFileTimes(*f.asSaved(f.Original)).JSON()}, {FindingFile, Encode(record)},
 	} {
 		if err := WriteFile(filepath.Join(dir, file.name), file.data); err != nil {
 			return err

@@ -27,6 +27,7 @@ const (
 	Expected   State = "expected"   // it still shows what it showed, and its test expects or accepts that
 	Fixed      State = "fixed"      // neither it nor its neighbors show what it showed: a regression test
 	Drifted    State = "drifted"    // it no longer provokes what it did: it tests nothing
+	Foreign    State = "foreign"    // it was saved on another architecture, and shows nothing on this one
 	Unreadable State = "unreadable" // it is no plan, or one that its scenario cannot run
 )
 
@@ -36,6 +37,9 @@ const (
 func (r *Repro) State(o *outcome.Outcome, accepted []string) State {
 	if len(NotAccepted(o, accepted)) > 0 {
 		return Fails
+	}
+	if r.Plan != nil && isForeign(r.Plan, o) {
+		return Foreign
 	}
 	if o.Verdict == outcome.Unknown || len(r.Missing(o)) > 0 {
 		return Drifted

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
@@ -69,13 +70,13 @@ func Run(dir string, s *scenarios.Scenario, o *outcome.Outcome, command string) 
 	return cmp.Or(Plots(dir, f), campaign.Render(dir, f))
 }
 
-// planToSave adds to the plan of a run what its real processes saw of this copy of the project.
+// planToSave adds to the plan of a run what its real processes saw of this copy of the project, and their architecture.
 func planToSave(o *outcome.Outcome) []byte {
 	p, err := scenarios.ParsePlan(o.Plan)
 	if err != nil || o.History == nil || o.History.Checkout == nil {
 		return append(o.Plan, '\n')
 	}
-	p.Checkout = o.History.Checkout
+	p.Checkout, p.Architecture = o.History.Checkout, engine.ThisArchitecture
 	return p.JSON()
 }
 

@@ -440,6 +440,8 @@ var simulationArrows = []Arrow{
 	{"scenarios/campaign", to("internal/lib/jsonplace"), "says where a plan is wrong"},
 	{"scenarios/spec", to("internal/lib/jsonplace"), "says where a file is wrong"},
 	{"scenarios/spec", to("mvdan.cc/sh/v3/syntax"), "finds the commands whose failure a script hides"},
+	{"scenarios/campaign", to("internal/engine"), "tells a plan of another architecture"},
+	{"internal/cli/reportdir", to("internal/engine"), "saves the architecture with a plan"},
 	{"scenarios/spec", to("internal/engine"), "varies a workload by the rules of its plan"},
 	{"scenarios/internal/deployment", to("internal/histories/opname"), "finds the workers that have done jobs"},
 	{"scenarios/internal/deployment", to("internal/histories/held"), "asks whether a server that exits has lost its session"},
