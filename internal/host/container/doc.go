@@ -5,7 +5,7 @@
 //
 // Does not own: getting and unpacking images (store), reading Compose files (compose), or running programs (internal/host/trap).
 //
-// May import: internal/lib/secret, and no other module, because zootest depends on it.
+// May import: internal/lib/secret and internal/host/abi, and no other module, because zootest depends on it.
 // It is outside the pure zone, because it reads real files.
 //
 // Start reading at: Spec, then Root.Resolve.

@@ -10,9 +10,10 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 // The real kernel opens one file by itself when it executes a binary: the loader that PT_INTERP names. That would be the real
@@ -31,20 +32,14 @@ type Loader struct {
 	header int    // the offset of PT_INTERP
 }
 
-// machine is the processor whose programs can run.
-var machine = map[string]struct {
-	id   elf.Machine
-	name string
-}{"amd64": {elf.EM_X86_64, "x86-64"}, "arm64": {elf.EM_AARCH64, "arm64"}}[runtime.GOARCH]
-
-var errFormat = errors.New("it is no executable for " + machine.name)
+var errFormat = errors.New("it is no executable for " + abi.Machine)
 
 // LoaderOf reads the headers of a binary.
 func LoaderOf(file io.ReaderAt) (Loader, error) {
 	const headerSize, entrySize, maxPath = 64, 56, 4096
 	var h elf.Header64
 	err := binary.Read(io.NewSectionReader(file, 0, headerSize), binary.LittleEndian, &h)
-	if err != nil || string(h.Ident[:4]) != elf.ELFMAG || elf.Machine(h.Machine) != machine.id || h.Phentsize != entrySize || h.Phoff >= 1<<31 {
+	if err != nil || string(h.Ident[:4]) != elf.ELFMAG || elf.Machine(h.Machine) != abi.ELFMachine || h.Phentsize != entrySize || h.Phoff >= 1<<31 {
 		return Loader{}, errFormat
 	}
 	entries := make([]elf.Prog64, h.Phnum)
