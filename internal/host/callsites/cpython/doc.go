@@ -1,4 +1,4 @@
-// Package cpython reads the stacks of a stopped CPython on x86-64, from version 3.8 on. It changes nothing in the process.
+// Package cpython reads the stacks of a stopped CPython, from version 3.8 on. It changes nothing in the process.
 //
 // Every method must be called inside a visit of the process's remote.Memory.
 //

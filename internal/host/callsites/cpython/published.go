@@ -113,18 +113,33 @@ func (p *Interpreter) findThreads(interpreter uint64) (found bool) {
 	return false
 }
 
-// findIDs looks for a pthread_t that is published just before an id of Linux. On x86-64 a pthread_t points to its own address.
+// findIDs looks for a pthread_t that is published just before an id of Linux.
 func (p *Interpreter) findIDs(state uint64) (found bool) {
 	const maxID = 1 << 22
 	offsets := p.candidates.ofThread
 	for i := 0; i+1 < len(offsets); i++ {
 		pthread, id := p.wordAt(state+offsets[i]), p.wordAt(state+offsets[i+1])
-		if pthread != 0 && p.wordAt(pthread) == pthread && id > 0 && id <= maxID {
+		if id > 0 && id <= maxID && p.isPthread(pthread, uint32(id)) {
 			p.pthread, p.nativeID = offsets[i], offsets[i+1]
 			return true
 		}
 	}
 	return false
+}
+
+// isPthread reports whether an address is the pthread_t of a thread. That begins with its own address, except in glibc on arm64,
+// where it is known by the thread's id.
+func (p *Interpreter) isPthread(address uint64, id uint32) bool {
+	const idWithin = 256
+	if address == 0 {
+		return false
+	}
+	for at := address; at < address+idWithin; at += 8 {
+		if uint32(p.wordAt(at)) == id {
+			return true
+		}
+	}
+	return p.wordAt(address) == address
 }
 
 // wordAt returns 0 for an address at which there is no word.

@@ -47,7 +47,8 @@ func (m process) Read(address uint64, b []byte) bool {
 	return address >= atRuntime && address < uint64(len(m)) && copy(b, m[address:]) == len(b)
 }
 
-func (m process) Write(uint64, []byte) bool { return false }
+func (m process) WriteCode(uint64, []byte) bool { return false }
+func (m process) Write(uint64, []byte) bool     { return false }
 
 func (m process) put(address uint64, words ...uint64) {
 	for i, word := range words {

@@ -1,4 +1,5 @@
-// Package hotspot reads the stacks and objects of a stopped HotSpot JVM on x86-64, from version 8 on.
+// Package hotspot reads the stacks and objects of a stopped HotSpot JVM, from version 8 on. What depends on the processor is in
+// x86.go and aarch64.go, which declare the same names.
 //
 // All offsets come from the tables that libjvm.so exports for debuggers. Every method must be called inside a visit of the
 // JVM's remote.Memory.

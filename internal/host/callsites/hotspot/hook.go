@@ -3,7 +3,6 @@ package hotspot
 import (
 	"bytes"
 	"cmp"
-	"encoding/binary"
 	"regexp"
 	"slices"
 
@@ -85,19 +84,6 @@ func (v *VM) hookedCodelets() (all []codelet) {
 	return all
 }
 
-// dispatchTable returns an address in one of the tables. No symbol names them, but a codelet ends with a jump through one.
-func (v *VM) dispatchTable(codelets []codelet) uint64 {
-	load, jump := []byte{0x49, 0xba}, []byte{0x41, 0xff, 0x24, 0xda} // mov r10, table; jmp [r10+8*rbx]
-	for _, c := range codelets {
-		code := v.Bytes(c.start, c.size)
-		if at := bytes.Index(code, jump) - 8; at > 0 && bytes.HasSuffix(code[:at], load) {
-			return binary.LittleEndian.Uint64(code[at:])
-		}
-	}
-	remote.Fail("its interpreter has no known table of bytecodes")
-	return 0
-}
-
 // Hook installs the hooks. Java code must have run, and the process must have HookSize bytes of executable memory at HookAddress.
 func (v *VM) Hook() {
 	// The three tables lie side by side, with 20 KiB each. Older versions copy one over another at each safepoint.
@@ -110,7 +96,7 @@ func (v *VM) Hook() {
 			continue
 		}
 		if entries := bytes.Clone(v.Bytes(address, page)); code.redirect(entries, codelets) {
-			v.Write(HookAddress, code.bytes) // first, so that a failure leaves no entry without its code
+			v.WriteCode(HookAddress, code.bytes) // first, so that a failure leaves no entry without its code
 			v.Write(address, entries)
 		}
 	}

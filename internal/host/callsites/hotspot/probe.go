@@ -11,19 +11,6 @@ import (
 // ProbedStack as the address. The simulator must return from it without counting it.
 const ProbeOperation = 0x7a62
 
-// stub is the code of a probe. The address of the interpreter's own entry follows it.
-var stub = []byte{
-	0x50, 0x51, 0x56, 0x57, 0x41, 0x53, // push rax, rcx, rsi, rdi and r11, which the call changes
-	0x41, 0x55, 0x55, 0x53, // push r13, rbp and rbx: the caller's stack and frame pointers, and the method
-	0x48, 0x89, 0xe7, // mov rdi, rsp
-	0xbe, ProbeOperation & 0xff, ProbeOperation >> 8, 0, 0, // mov esi, ProbeOperation
-	0xb8, 202, 0, 0, 0, 0x0f, 0x05, // futex
-	0x5b, 0x5d, 0x41, 0x5d, 0x41, 0x5b, 0x5f, 0x5e, 0x59, 0x58, // pop them all
-	0xff, 0x25, 0, 0, 0, 0, // jump to the address that follows
-}
-
-const pushedRegisters = 8
-
 // Stubs is executable memory that nothing else uses, and that the processes of a host share.
 type Stubs struct {
 	Address, Size uint64
@@ -40,7 +27,7 @@ func (v *VM) stubFor(entry uint64, s *Stubs) uint64 {
 		if uint64((i+1)*len(code)) > s.Size {
 			remote.Fail("its host runs too many different JVMs")
 		}
-		v.Write(s.Address+uint64(i*len(code)), code)
+		v.WriteCode(s.Address+uint64(i*len(code)), code)
 		s.entries = append(s.entries, entry)
 	}
 	return s.Address + uint64(i*len(code))
@@ -68,14 +55,20 @@ func (v *VM) Probe(class uint64, names []string, s *Stubs) bool {
 	return true
 }
 
+// probedCall is the call of a method that has yet to make its frame.
+type probedCall struct {
+	method, lastArgument uint64
+	caller               registers
+}
+
 // ProbedFrame returns the frame that a thread in a probe is entering, from the registers that it has pushed.
 func (v *VM) ProbedFrame(pushed uint64) remote.Frame {
-	m := v.method(v.U64(pushed))
-	return v.frame(m, 0, pushed+8*pushedRegisters+8*uint64(m.arguments))
+	call := v.probedCall(pushed)
+	m := v.method(call.method)
+	return v.frame(m, 0, call.lastArgument+8*uint64(m.arguments)-8)
 }
 
 // ProbedStack returns that frame with its callers.
 func (v *VM) ProbedStack(pushed uint64) []remote.Frame {
-	caller := registers{sp: v.U64(pushed + 16), fp: v.U64(pushed + 8), pc: v.U64(pushed + 8*pushedRegisters)}
-	return append([]remote.Frame{v.ProbedFrame(pushed)}, v.walk(caller, nil)...)
+	return append([]remote.Frame{v.ProbedFrame(pushed)}, v.walk(v.probedCall(pushed).caller, nil)...)
 }

@@ -6,8 +6,6 @@ import "github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 const (
 	senderStackSlot = 1 * 8
 	methodSlot      = 3 * 8
-	localsSlot      = 7 * 8 // JDK 8 has one slot fewer before it. The bytecode pointer follows.
-	callWrapperSlot = 6 * 8 // of the frame in which the JVM calls Java
 )
 
 // registers are those of a frame.
@@ -68,7 +66,7 @@ func (v *VM) walk(r registers, enough func(remote.Frame) bool) (all []remote.Fra
 func (v *VM) interpreted(fp uint64) remote.Frame {
 	slot := fp - localsSlot
 	if v.version() == 8 {
-		slot += 8
+		slot = fp - localsSlotOf8
 	}
 	m, locals := v.method(v.U64(fp-methodSlot)), v.U64(slot)
 	if locals < 1<<20 { // newer versions count words from the frame pointer

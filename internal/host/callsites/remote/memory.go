@@ -10,6 +10,7 @@ import (
 type Target interface {
 	Read(address uint64, b []byte) bool
 	Write(address uint64, b []byte) bool
+	WriteCode(address uint64, b []byte) bool
 }
 
 const (
@@ -140,5 +141,12 @@ func (m *Memory) CString(address uint64) string {
 func (m *Memory) Write(address uint64, b []byte) {
 	if m.forget(); !m.target.Write(address, b) {
 		Fail("its memory cannot be written")
+	}
+}
+
+// WriteCode is Write for instructions, which a processor might otherwise take from its cache.
+func (m *Memory) WriteCode(address uint64, b []byte) {
+	if m.forget(); !m.target.WriteCode(address, b) {
+		Fail("its code cannot be written")
 	}
 }

@@ -14,6 +14,8 @@ func (p *twoPages) Read(address uint64, b []byte) bool {
 	return address >= pageSize && address < 3*pageSize && copy(b, p[address-pageSize:]) == len(b)
 }
 
+func (p *twoPages) WriteCode(address uint64, b []byte) bool { return p.Write(address, b) }
+
 func (p *twoPages) Write(address uint64, b []byte) bool {
 	return copy(p[address-pageSize:], b) == len(b)
 }
