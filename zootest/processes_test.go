@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -155,6 +156,14 @@ func init() {
 				assert.Len(t, holders, 1)
 			}, asProcesses)
 		}},
+		{Name: "DialsByItself", F: func(t *testing.T) {
+			Hunt(t, small, func(p *Process) {
+				conn := dialsByItself(p)
+				defer conn.Close()
+				_, _, err := conn.Exists("/")
+				assert.NoError(t, err)
+			})
+		}},
 		{Name: "CorrectOnWheel", F: func(t *testing.T) { Hunt(t, small, onWheel(alone)) }},
 		{Name: "BrokenOnWheel", F: func(t *testing.T) { Hunt(t, pair, onWheel(unlocked)) }},
 	}...)
@@ -240,4 +249,15 @@ func TestAHuntWithoutAVerdictContinuesAsProcesses(t *testing.T) {
 	passed, output := victim(t, dir, "^BrokenOnWheel$", "-zoobreak.plan="+files(t, filepath.Join(dir, kept, "*.json"))[0])
 	require.False(t, passed, output)
 	require.Contains(t, output, "zoobreak.tier process", "a plan says how its clients ran")
+}
+
+func TestAFindingOfClientsThatNeverConnectedIsNotKept(t *testing.T) {
+	slowtest.Mark(t)
+	if !netns.Enter(t) { // in one process, the library dials the real network
+		return
+	}
+	dir := t.TempDir()
+	output := withoutFaults(t, dir, "DialsByItself", false)
+	require.Regexp(t, `dials by itself.* continues with each client in a process(?s:.*)1 seed passed(?s:.*)add the option`, output)
+	require.Empty(t, files(t, filepath.Join(dir, kept, "*.json")))
 }

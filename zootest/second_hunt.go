@@ -50,18 +50,26 @@ func (h *hunt) mayUseProcesses() bool {
 // otherWay returns the hunt that takes the place of a result, or nil.
 func (h *hunt) otherWay(r *regression.Result, err error) *secondHunt {
 	h.t.Helper()
-	decided := slices.ContainsFunc(r.Plans, func(p regression.Plan) bool { return p.Decides }) || len(r.Findings)+len(r.Others) > 0
-	switch origin := h.settings.Origin(processesSetting); {
-	case h.second != nil || decided:
-	case h.settings.Processes && origin.Source.IsShared():
-		if refusal := refusalIn(r, err); refusal != nil {
-			h.warn(reports.Warning{Warning: origin.Ignored(refusal.What() + "; this test stays in one process")})
-			return &secondHunt{}
-		}
-	case h.mayUseProcesses() && err == nil && r.Seeds != nil && r.Seeds.Verdict.Status != verdict.Pass && h.early == "":
-		return h.continueAsProcesses(r.Seeds.Undecided)
+	if h.second != nil || slices.ContainsFunc(r.Plans, func(p regression.Plan) bool { return p.Decides }) {
+		return nil
 	}
-	return nil
+	if origin := h.settings.Origin(processesSetting); h.settings.Processes && origin.Source.IsShared() {
+		return h.stayInProcess(origin, refusalIn(r, err))
+	}
+	failsAnyway := err == nil && r.Seeds != nil && r.Seeds.Verdict.Status != verdict.Pass
+	if !h.mayUseProcesses() || !failsAnyway || h.early != "" || interrupted.Load() {
+		return nil
+	}
+	return h.continueAsProcesses(r)
+}
+
+// stayInProcess takes back a value that was meant for many tests, if there is a refusal.
+func (h *hunt) stayInProcess(origin settings.Entry, refusal *history.SetupError) *secondHunt {
+	if refusal == nil {
+		return nil
+	}
+	h.warn(reports.Warning{Warning: origin.Ignored(refusal.What() + "; this test stays in one process")})
+	return &secondHunt{}
 }
 
 // refusalIn returns the call by which a client has needed the memory of others, or nil.
@@ -79,19 +87,42 @@ func refusalIn(r *regression.Result, err error) (refusal *history.SetupError) {
 // ofSharedProcess are the limits that clients do not meet in processes of their own.
 var ofSharedProcess = []history.LimitKind{history.HeldByKilled, history.SharedState, history.SharedConnection, history.OutsideSimulation}
 
-func (h *hunt) continueAsProcesses(undecided []campaign.Undecided) *secondHunt {
+func (h *hunt) continueAsProcesses(r *regression.Result) *secondHunt {
 	h.t.Helper()
-	i := slices.IndexFunc(undecided, func(u campaign.Undecided) bool { return slices.Contains(ofSharedProcess, u.Limit.Kind) })
-	if i < 0 {
+	cause := whyNotInProcess(r)
+	if cause == "" {
 		return nil
 	}
-	cause := describeSharing(undecided[i])
 	if err := trap.Available(); err != nil {
-		h.t.Log(printable.Sprintf("zootest: %s. The setting processes would give each client its own, but: %v", cause, err))
+		h.t.Log(printable.Sprintf("zootest: %s. The setting processes would give each client a process of its own, but %v.", cause, err))
 		return nil
 	}
+	r.Discard()
 	h.t.Log(printable.Sprintf("zootest: %s. The hunt continues with each client in a process of its own.", cause))
 	return &secondHunt{asProcesses: true, cause: cause}
+}
+
+// whyNotInProcess returns "" unless the seeds have failed only because the clients were in one process.
+func whyNotInProcess(r *regression.Result) string {
+	found := slices.Clone(r.Others)
+	for _, f := range r.Findings {
+		found = append(found, f.Found)
+	}
+	dialsOutside := func(w history.Warning) bool {
+		return w.Kind == warnings.DialsOutside.Kind && w.Subject == warnings.DialsOutside.Subject
+	}
+	hasConnected := func(f campaign.Found) bool {
+		return f.Outcome == nil || !slices.ContainsFunc(f.Outcome.Warnings, dialsOutside)
+	}
+	isOfSharing := func(u campaign.Undecided) bool { return slices.Contains(ofSharedProcess, u.Limit.Kind) }
+	switch i := slices.IndexFunc(r.Seeds.Undecided, isOfSharing); {
+	case slices.ContainsFunc(found, hasConnected):
+	case i >= 0:
+		return describeSharing(r.Seeds.Undecided[i])
+	case len(found) > 0 || slices.ContainsFunc(r.Warnings, func(w reports.Warning) bool { return dialsOutside(w.Warning) }):
+		return "the runs have no verdict, because " + warnings.DialsOutside.Message
+	}
+	return ""
 }
 
 func describeSharing(u campaign.Undecided) string {

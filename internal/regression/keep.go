@@ -66,3 +66,10 @@ func remove(draft string) {
 		os.Remove(draft) // one that stays is only a larger plan
 	}
 }
+
+// Discard removes the plans that were kept of the seeds' findings, because those have turned out to mean nothing.
+func (r *Result) Discard() {
+	for _, f := range r.Findings {
+		remove(f.File)
+	}
+}

@@ -95,6 +95,7 @@ type Process struct {
 	dead         atomic.Bool // it was killed
 	revived      atomic.Bool // see ReviveKilled
 	openedSocket atomic.Bool
+	hasAddresses atomic.Bool // it has called Servers, in tier A
 	began        bool
 	main         atomic.Int64 // the goroutine that runs the program
 	lent         lentSockets
@@ -217,6 +218,9 @@ func (p *Process) Name() string { return p.spec.Name }
 func (p *Process) Servers() []string {
 	if p.own != nil {
 		return slices.Clone(p.own.Servers)
+	}
+	if !Exact { // in tier B, this store could change the schedule
+		p.hasAddresses.Store(true)
 	}
 	if names := private.Of(&p.spec).ServerNames; names != nil && Exact { // in tier A, package net would ask a real name server
 		return append([]string(nil), names...)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/kernel"
@@ -25,6 +26,9 @@ func (w *world) end(err error) *history.End {
 	}
 	if server := private.Of(w.log).DeclaringServer; server != "" {
 		end.Warnings = append(end.Warnings, runchecks.UncheckedDeclarations(server))
+	}
+	if w.bubble != nil && private.Of(w.bubble).MayDialOutside(w.bubble) {
+		end.Warnings = append(end.Warnings, warnings.DialsOutside)
 	}
 	errors.As(err, &end.Setup)
 	w.deployment.DescribeEnd(end)
