@@ -45,9 +45,10 @@ type process struct {
 	uncaught       history.ProcessFailure // the exception that has ended its main thread
 	futures        futures
 	sites          *processes.Process // see thread.reader
-	isUsersGo      bool               // its goroutines can be read for call sites
-	points         *points.Finder     // nil until its threads can be delayed
-	jvm            *program.JVM       // nil unless it is one
+	monitor        dozingMonitor
+	isUsersGo      bool           // its goroutines can be read for call sites
+	points         *points.Finder // nil until its threads can be delayed
+	jvm            *program.JVM   // nil unless it is one
 	kinship
 	stopState
 	posixTimers

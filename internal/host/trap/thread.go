@@ -100,6 +100,7 @@ func (t *thread) block(w wait) result {
 	w.seen = t.host.changes
 	t.wait, t.late.hasSlept, t.hasBlocked = w, true, true
 	t.beginWait()
+	t.wakeMonitor()
 	return blocked
 }
 

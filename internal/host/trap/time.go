@@ -169,7 +169,7 @@ func (t *thread) nanosleep() result {
 	if t.host.guest.branch != nil && now < deadline && deadline <= now+pollingSleep { // a plan that does not branch may be a stored one
 		deadline = now + pollingPause
 	}
-	return t.sleep(deadline, t.Args[1])
+	return t.sleep(t.dozeUntil(deadline), t.Args[1])
 }
 
 func (t *thread) clockNanosleep() result {
