@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 )
 
@@ -74,8 +75,8 @@ func open(path string) (*Binary, error) {
 		return nil, ErrNotGo
 	}
 	defer f.Close()
-	if f.Machine != elf.EM_X86_64 {
-		return nil, errors.New("it is not for amd64")
+	if f.Machine != abi.ELFMachine {
+		return nil, errors.New("it is not for " + abi.Machine)
 	}
 	if f.Type != elf.ET_EXEC {
 		return nil, errors.New("it was built with -buildmode=pie")
@@ -113,6 +114,9 @@ func (f image) Read(address uint64, b []byte) (mapped bool) {
 
 // Write implements remote.Target.
 func (image) Write(uint64, []byte) bool { return false }
+
+// WriteCode implements remote.Target.
+func (image) WriteCode(uint64, []byte) bool { return false }
 
 func contentOf(s *elf.Section) []byte {
 	data, err := s.Data()

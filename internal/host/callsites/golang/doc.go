@@ -11,7 +11,7 @@
 //
 // Does not own: which goroutine has made a request (goroutines), or when a process is read (processes, internal/host/trap).
 //
-// May import: history, and the packages goroutines and remote beside it.
+// May import: history, internal/host/abi, and the packages goroutines and remote beside it.
 //
 // Start reading at: Open, then Binary.Goroutines.
 package golang

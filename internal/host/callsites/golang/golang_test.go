@@ -1,4 +1,4 @@
-//go:build linux && amd64
+//go:build linux && (amd64 || arm64)
 
 package golang_test
 
@@ -25,7 +25,8 @@ func (s self) Read(address uint64, b []byte) bool {
 	return err == nil
 }
 
-func (self) Write(uint64, []byte) bool { return false }
+func (self) WriteCode(uint64, []byte) bool { return false }
+func (self) Write(uint64, []byte) bool     { return false }
 
 //go:noinline
 func waitsInInlinedCall(c chan int, callers chan []uintptr) { inlined(c, callers) }

@@ -63,26 +63,28 @@ var waits = map[string]string{
 	"runtime.chansend": "chan send", "runtime.chanrecv": "chan receive", "runtime.selectgo": "select", "runtime.block": "select (no cases)",
 }
 
+// frame has the registers of a call. Only some processors have a link register.
+type frame struct{ sp, pc, link uint64 }
+
 func (b *Binary) goroutine(m *remote.Memory, g, state uint64) Goroutine {
 	r := &b.runtime
 	x := Goroutine{ID: int(m.U64(g + r.id))}
-	sp, pc, top := m.U64(g+r.sp), m.U64(g+r.pc), m.U64(g+r.stackTop)
+	f, top := frame{sp: m.U64(g + r.sp), pc: m.U64(g + r.pc), link: m.U64(g + r.link)}, m.U64(g+r.stackTop)
 	if state == inSystemCall {
-		sp, pc = m.U64(g+r.syscallSP), m.U64(g+r.syscallPC)
+		f = frame{sp: m.U64(g + r.syscallSP), pc: m.U64(g + r.syscallPC)}
 	}
 	for range remote.MaxFrames {
-		c := b.callBefore(pc)
+		c := b.callBefore(f.pc)
 		for _, s := range c.sites {
 			x.State = cmp.Or(x.State, waits[s.Function])
 			if isShown(s) {
 				x.Stack = append(x.Stack, s)
 			}
 		}
-		sp += c.frameSize + 8
-		if c.sites == nil || sp >= top {
+		if c.sites == nil || f.sp+c.frameSize+8 >= top {
 			break
 		}
-		pc = m.U64(sp - 8)
+		f = c.caller(m, f)
 	}
 	x.State = cmp.Or(x.State, "a call of the runtime")
 	return x

@@ -1,7 +1,6 @@
 package golang
 
 import (
-	"encoding/binary"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
@@ -12,7 +11,7 @@ type runtimeLayout struct {
 	all uint64 // the address of the slice runtime.allgs
 
 	// The offsets of fields in runtime.g, and of the thread's id in runtime.m.
-	id, status, stackTop, sp, pc, syscallSP, syscallPC, thread, threadID uint64
+	id, status, stackTop, sp, pc, link, syscallSP, syscallPC, thread, threadID uint64
 }
 
 func readRuntime(t *table, m *remote.Memory) runtimeLayout {
@@ -21,25 +20,10 @@ func readRuntime(t *table, m *remote.Memory) runtimeLayout {
 	return runtimeLayout{
 		all: listOfGoroutines(t, m),
 		id:  g.field("goid").offset, status: g.field("atomicstatus").offset, stackTop: g.field("stack").field("hi").offset,
-		sp: saved.field("sp").offset, pc: saved.field("pc").offset,
+		sp: saved.field("sp").offset, pc: saved.field("pc").offset, link: saved.field("lr").offset,
 		syscallSP: g.field("syscallsp").offset, syscallPC: g.field("syscallpc").offset,
 		thread: g.field("m").offset, threadID: g.field("m").target().field("procid").offset,
 	}
-}
-
-// references returns the addresses that a function seems to load, store or take. It decodes no other instruction, so some
-// may be wrong.
-func references(f function, m *remote.Memory) (all []uint64) {
-	const size, load, store, address = 7, 0x8b, 0x89, 0x8d
-	code := m.Bytes(f.entry, f.end-f.entry)
-	for i := 0; i+size <= len(code); i++ {
-		isWide, isRelative := code[i]&0xf8 == 0x48, code[i+2]&0xc7 == 0x05
-		if isWide && isRelative && slices.Contains([]byte{load, store, address}, code[i+1]) {
-			distance := int32(binary.LittleEndian.Uint32(code[i+3:]))
-			all = append(all, f.entry+uint64(i+size)+uint64(distance))
-		}
-	}
-	return all
 }
 
 // listOfGoroutines finds the only slice of which the function that appends to it uses all three words.

@@ -15,6 +15,7 @@ import (
 type table struct {
 	names, units, files, values, functions []byte
 	count                                  uint64 // of functions
+	quantum                                uint64 // the unit of differences of addresses
 
 	text   uint64 // the address from which entries count
 	inline []byte // from the address at which the functions' data begin; nil if that was not found
@@ -22,7 +23,7 @@ type table struct {
 
 // The parts of runtime.pcHeader.
 const (
-	tableMagic = 0xfffffff1
+	tableMagic, headerQuantum = 0xfffffff1, 6
 
 	headerCount, headerNames, headerUnits, headerFiles, headerValues, headerFunctions = 8, 32, 40, 48, 56, 64
 )
@@ -39,7 +40,7 @@ func readTable(f *elf.File) *table {
 	from := func(field uint64) []byte { return data[u64(data, field):] }
 	t := &table{
 		names: from(headerNames), units: from(headerUnits), files: from(headerFiles), values: from(headerValues),
-		functions: from(headerFunctions), count: u64(data, headerCount),
+		functions: from(headerFunctions), count: u64(data, headerCount), quantum: uint64(data[headerQuantum]),
 	}
 	module := moduleData(f, section.Addr, section.Addr+u64(data, headerNames))
 	const textField = 22 * 8 // after six slices and three addresses
@@ -169,7 +170,7 @@ func (f function) value(offset, pc uint64) int64 {
 			return -1
 		}
 		length, m := binary.Uvarint(pairs[n:])
-		value, at, pairs = value+change, at+length, pairs[n+m:]
+		value, at, pairs = value+change, at+length*f.quantum, pairs[n+m:]
 	}
 	return value
 }
