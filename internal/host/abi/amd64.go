@@ -12,6 +12,9 @@ const (
 	JavaArch    = "amd64"    // as in the directories of Java 8
 )
 
+// MayExecute reports whether the kernel is asked to execute a binary for a processor. Here it decides by itself.
+func MayExecute(elf.Machine) bool { return true }
+
 // The calls that package syscall lacks, or names differently, on some architecture.
 const (
 	SysOpen, SysCreat, SysStat, SysFstatat, SysStatx = 2, 85, 4, 262, 332
@@ -31,6 +34,9 @@ type SemaphoreTimes struct{ Operated, _, Changed, _ int64 }
 
 // MinSignalStack has room for the registers of AVX-512. A program must ask before it may use those of AMX.
 const MinSignalStack = 4096
+
+// StartsUnderPtrace says whether each new program is stopped before its first instruction, to hide features from it.
+const StartsUnderPtrace = false
 
 // ShownFeatures returns what a program sees of an entry of the real auxiliary vector. Here it sees all, since it can ask cpuid.
 func ShownFeatures(_, value uint64) uint64 { return value }

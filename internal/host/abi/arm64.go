@@ -15,6 +15,10 @@ const (
 	JavaArch    = "aarch64"  // as in the directories of Java 8
 )
 
+// MayExecute reports whether the kernel is asked to execute a binary for a processor. On a Mac it would start an emulator for
+// amd64, whose generated code reads the real counter.
+func MayExecute(m elf.Machine) bool { return m == ELFMachine }
+
 // The calls that package syscall lacks, or names differently, on some architecture.
 const (
 	SysFstatat, SysStatx, SysRenameat2, SysGetcpu = 79, 291, 276, 168
@@ -45,6 +49,9 @@ type SemaphoreTimes struct{ Operated, Changed int64 }
 
 // MinSignalStack has room for the longest registers of SVE.
 const MinSignalStack = 12288
+
+// StartsUnderPtrace says whether each new program is stopped before its first instruction, to hide features from it.
+const StartsUnderPtrace = true
 
 // ShownFeatures returns what a program sees of an entry of the real auxiliary vector. It sees at most the features of CPUInfo,
 // which are those of Armv8.2. So libraries choose the same code on all current processors, and none that reads the processor's

@@ -4,6 +4,9 @@ package trap
 
 import (
 	"bytes"
+	"debug/elf"
+	"encoding/binary"
+	"fmt"
 	"os"
 	"path"
 	"slices"
@@ -11,6 +14,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/machine/image"
@@ -147,6 +151,9 @@ func (t *thread) findExecutable(at location, name string, depth int) (executable
 	header := make([]byte, headerSize)
 	n, _ := f.ReadAt(header, 0)
 	line, isScript := bytes.CutPrefix(header[:n], []byte("#!"))
+	if machine, isBinary := machineOf(header[:n]); isBinary && !abi.MayExecute(machine) {
+		return executable{}, t.refuseForeign(name, machine)
+	}
 	if !isScript && t.host.container() != nil {
 		return t.binaryInContainer(f)
 	} else if !isScript {
@@ -167,6 +174,23 @@ func (t *thread) findExecutable(at location, name string, depth int) (executable
 	}
 	e.Before = slices.Concat(e.Before, words, []string{name})
 	return e, errno
+}
+
+// machineOf returns the processor that the header of an ELF file names.
+func machineOf(header []byte) (m elf.Machine, isBinary bool) {
+	const machineAt = 18
+	if len(header) < machineAt+2 || !bytes.HasPrefix(header, []byte(elf.ELFMAG)) {
+		return 0, false
+	}
+	return elf.Machine(binary.LittleEndian.Uint16(header[machineAt:])), true
+}
+
+// refuseForeign is also for the first command, which has no real thread yet, and whose error names it.
+func (t *thread) refuseForeign(name string, m elf.Machine) syscall.Errno {
+	if t.Thread != nil {
+		t.refuse(fmt.Sprintf("%s, which is built for %s and not for %s", name, strings.TrimPrefix(m.String(), "EM_"), abi.Machine), syscall.ENOEXEC)
+	}
+	return syscall.ENOEXEC
 }
 
 func (t *thread) openExecutable(at location) (*fs.File, syscall.Errno) {

@@ -46,6 +46,7 @@ func firstMissing(pid int, report childReport) string {
 		{"writes to /proc/PID/mem", writeMemory(pid, report.ReadOnly)},
 		{"personality or ptrace", fixAddresses(pid, report)},
 		{"executable memory files", createExecutable()},
+		{"pages of 4 KiB", checkPages()},
 	} {
 		if need.err != nil {
 			return fmt.Sprintf("%s: %v", need.what, need.err)
@@ -78,14 +79,22 @@ func writeMemory(pid int, address uintptr) error {
 	return err
 }
 
-// fixAddresses tries ptrace where address randomization cannot be turned off, as under Docker's default profile.
+// fixAddresses tries ptrace where address randomization cannot be turned off, as under Docker's default profile, and where
+// every program needs it.
 func fixAddresses(pid int, report childReport) error {
-	if report.Personality == 0 {
+	if report.Personality == 0 && !abi.StartsUnderPtrace {
 		return nil
 	}
 	const seize = 0x4206
 	_, _, errno := syscall.Syscall(syscall.SYS_PTRACE, seize, uintptr(pid), 0)
 	return asError(errno)
+}
+
+func checkPages() error {
+	if size := os.Getpagesize(); size != 4<<10 {
+		return fmt.Errorf("they have %d KiB", size>>10)
+	}
+	return nil
 }
 
 func createExecutable() error {

@@ -11,11 +11,12 @@ import (
 	"time"
 	"unsafe"
 
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
 )
 
 // tracesExec reports whether each new program is stopped before its first instruction.
-func tracesExec() bool { return arch.PreparesPrograms || randomized() }
+func tracesExec() bool { return abi.StartsUnderPtrace || randomized() }
 
 // respondToExec lets the thread make its call of execve, and gives a new program the addresses that it has in every run.
 func (t *Thread) respondToExec() error {
@@ -25,7 +26,7 @@ func (t *Thread) respondToExec() error {
 	}
 	r, ok := t.attachWith(syscall.PTRACE_O_TRACEEXEC)
 	switch {
-	case !ok && arch.PreparesPrograms:
+	case !ok && abi.StartsUnderPtrace:
 		return errors.New("on " + runtime.GOARCH + " each program is started under ptrace, which is denied, or another tracer is attached")
 	case !ok:
 		return fmt.Errorf("%w: ptrace is denied, or another tracer is attached", errRandomized)

@@ -4,7 +4,7 @@
 // The registers repeat as in spin_and_count, but the loop reads its counter.
 static void count_in_memory(void) {
 	long n = 0;
-	__asm__ volatile("1: ldr x9, %0; add x9, x9, 1; str x9, %0; cmp x9, %1; mov x9, 0; b.lt 1b" : "+m"(n) : "r"(300000000l) : "x9", "cc");
+	__asm__ volatile("1: ldr x9, %0; add x9, x9, 3; str x9, %0; cmp x9, %1; mov x9, 0; b.lt 1b" : "+m"(n) : "r"(300000000l) : "x9", "cc");
 	printf("%ld\n", n);
 }
 

@@ -143,7 +143,9 @@ func (in instruction) access(r *Registers) (a access, known bool) {
 	case in.is(0xbe000000, 0x0c000000): // LD1 and its kin
 		a.size = 64
 	case in.isOrdered() && in.has(pairBit):
-		a.size = 16
+		if !in.has(orderedBit) { // CASP, LDXP or STXP; otherwise it is CAS
+			a.size = 8 << in.field(30, 1)
+		}
 	case in.isOrdered():
 		a.kind = plainKind(in.field(loadBit, 1))
 	case in.isPair():

@@ -35,9 +35,6 @@ func (t Tracee) Vectors() []byte {
 	return b
 }
 
-// PreparesPrograms says whether each new program needs PrepareProgram.
-const PreparesPrograms = false
-
 // PrepareProgram is for a program that is stopped before its first instruction. Here it has nothing to do.
 func (Tracee) PrepareProgram() error { return nil }
 

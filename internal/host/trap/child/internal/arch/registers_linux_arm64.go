@@ -44,9 +44,6 @@ func (t Tracee) Vectors() []byte {
 	return b
 }
 
-// PreparesPrograms says whether each new program needs PrepareProgram.
-const PreparesPrograms = true
-
 // PrepareProgram is for a program that is stopped before its first instruction. It turns off pointer authentication, whose keys
 // are random, and hides the features that abi.ShownFeatures leaves out. Threads and forks inherit both, but execve undoes them.
 func (t Tracee) PrepareProgram() error {

@@ -34,7 +34,7 @@ type Replacement struct{ Old, New []byte }
 var (
 	// Addresses, sizes and facts.
 	_ = [...]uint64{ClockCode, ProgramBase, ReservedFrom, ReservedTo, LoaderBase, VDSOBase, StackTop, callSize}
-	_ = [...]bool{PreparesPrograms, ParksByTracer}
+	_ = ParksByTracer
 
 	// Code.
 	_ []byte        = CallInstruction
