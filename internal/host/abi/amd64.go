@@ -12,6 +12,9 @@ const (
 	JavaArch    = "amd64"    // as in the directories of Java 8
 )
 
+// FewestShadowPages is the option with the least value that a JVM accepts.
+const FewestShadowPages = "-XX:StackShadowPages=10"
+
 // MayExecute reports whether the kernel is asked to execute a binary for a processor. Here it decides by itself.
 func MayExecute(elf.Machine) bool { return true }
 

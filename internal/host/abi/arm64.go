@@ -15,6 +15,9 @@ const (
 	JavaArch    = "aarch64"  // as in the directories of Java 8
 )
 
+// FewestShadowPages is the option with the least value that a JVM accepts.
+const FewestShadowPages = "-XX:StackShadowPages=20"
+
 // MayExecute reports whether the kernel is asked to execute a binary for a processor. On a Mac it would start an emulator for
 // amd64, whose generated code reads the real counter.
 func MayExecute(m elf.Machine) bool { return m == ELFMachine }

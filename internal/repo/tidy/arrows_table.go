@@ -271,6 +271,7 @@ var simulationArrows = []Arrow{
 	{"scenarios/internal/deployment", to("internal/host/container"), "names containers, and checks their health"},
 	{"scenarios/spec", to("internal/host/container internal/host/container/compose internal/host/container/store internal/host/trap"), "gets the images of a file, if they can run here"},
 	{"cmd/zoobreak", to("internal/host/container/store"), "says when images are pulled, and gives its workers the same ones"},
+	{"internal/zookeeper/apache", to("internal/host/abi"), "the least stack of a JVM depends on the architecture"},
 	{"internal/host/abi", nil, "leaf: what differs between the architectures of Linux"},
 	{"internal/host/trap/affinity", to("internal/host/abi"), "asks on which processor it runs"},
 	{"internal/host/trap", to("internal/host/abi"), "numbers the table of calls, and lays out structures"},

@@ -11,7 +11,7 @@
 // Does not own: finding the installation (internal/zookeeper/apachezk), the file formats (internal/zookeeper/zkdata), running a process
 // (internal/host/trap), or the drawing of plans (scenarios).
 //
-// May import: checkers, client, history, wire, node/tree, node/quorum, internal/zookeeper/zkdata, the machine's sockets and files, and the interfaces
+// May import: internal/host/abi, checkers, client, history, wire, node/tree, node/quorum, internal/zookeeper/zkdata, the machine's sockets and files, and the interfaces
 // of clock, net and disk.
 //
 // Start reading at: Observer, then order.go, then Checkers. causes.go names a finding after a known bug.

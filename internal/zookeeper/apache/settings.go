@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/node/quorum"
 )
@@ -26,10 +27,10 @@ const root = "/simdisk"
 // Args returns the command line of a server. It is the same for all servers and plans, so that they share one class-data archive.
 //
 // Most of a server's code runs once, so compiling it does not pay. The interpreter touches each shadow page of the stack on
-// every call, and 10 is the fewest that the JVM accepts.
+// every call, so it gets the fewest that the JVM accepts.
 func Args(java, classPath string) []string {
 	return []string{
-		java, "-Xint", "-Xmx64m", "-Xss512k", "-XX:StackShadowPages=10", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote",
+		java, "-Xint", "-Xmx64m", "-Xss512k", abi.FewestShadowPages, "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote",
 		"-XX:VMOptionsFile=" + root + "/jvm.options", "-cp", classPath,
 		"org.apache.zookeeper.server.quorum.QuorumPeerMain", root + "/zoo.cfg",
 	}

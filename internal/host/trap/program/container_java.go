@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 // An image starts its JVM from a script, so the command line is known only when that executes it. The JVM gets its options at
@@ -19,7 +21,7 @@ import (
 const ScratchDir = "/dev/shm"
 
 // leanOptions are those of MakeJVMLean.
-var leanOptions = []string{"-XX:StackShadowPages=10", "-XX:GuaranteedSafepointInterval=0", "-XX:AsyncDeflationInterval=0"}
+var leanOptions = []string{abi.FewestShadowPages, "-XX:GuaranteedSafepointInterval=0", "-XX:AsyncDeflationInterval=0"}
 
 // ImageArchive is the Archive of a role that has a container.
 type ImageArchive struct {

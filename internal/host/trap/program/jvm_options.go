@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
 // zoobreak passes its options as arguments when a JVM is executed. So scripts see no extra variable, the JVM prints no notice,
@@ -21,13 +23,13 @@ type jvmOption struct {
 
 // leanJVM spares a JVM work that no program sees. A run is too short for compiling to pay off, except for the hottest loops, which
 // then wait for the compiler because no other thread runs beside them. The interpreter touches each shadow page of the stack on
-// every call, and 10 is the fewest that it accepts. The JVM's own threads would wake several times a second for clean-ups.
+// every call, so it gets the fewest that it accepts. The JVM's own threads would wake several times a second for clean-ups.
 // Moving an archive to a random address rewrites nearly all its pages, which each start and each copy of a snapshot pays for.
 var leanJVM = []jvmOption{
 	{text: "-XX:TieredStopAtLevel=1"},
 	{text: "-XX:-BackgroundCompilation"},
 	{text: "-XX:-UseDynamicNumberOfCompilerThreads", first: 11},
-	{text: "-XX:StackShadowPages=10"},
+	{text: abi.FewestShadowPages},
 	{text: "-XX:GuaranteedSafepointInterval=0", isDiagnostic: true},
 	{text: fixedArchive, first: 14, isDiagnostic: true},
 	{text: "-XX:AsyncDeflationInterval=0", first: 15, isDiagnostic: true},

@@ -78,14 +78,14 @@ func TestAJVMWhoseUserSteersTheCompilerDoesNotCompileEarly(t *testing.T) {
 
 func TestTheUsersOptionsWin(t *testing.T) {
 	for _, j := range []*JVM{
-		jvmOf(t, "17", "java -cp x -XX:StackShadowPages=20 Main"),
-		jvmOf(t, "17", "java Main", "JDK_JAVA_OPTIONS=-Xmx1g -XX:StackShadowPages=20"),
-		jvmOf(t, "17", "java Main", "JAVA_TOOL_OPTIONS=-XX:StackShadowPages=20"),
+		jvmOf(t, "17", "java -cp x -XX:StackShadowPages=30 Main"),
+		jvmOf(t, "17", "java Main", "JDK_JAVA_OPTIONS=-Xmx1g -XX:StackShadowPages=30"),
+		jvmOf(t, "17", "java Main", "JAVA_TOOL_OPTIONS=-XX:StackShadowPages=30"),
 	} {
-		assert.NotContains(t, launched(j), "StackShadowPages=10")
+		assert.NotContains(t, launched(j), abi.FewestShadowPages)
 		assert.Contains(t, launched(j), "-XX:-BackgroundCompilation")
 	}
-	assert.Contains(t, launched(jvmOf(t, "17", "java Main -XX:StackShadowPages=20")), "StackShadowPages=10", "that argument is the program's")
+	assert.Contains(t, launched(jvmOf(t, "17", "java Main -XX:StackShadowPages=30")), abi.FewestShadowPages, "that argument is the program's")
 	assert.NotContains(t, launched(jvmOf(t, "17", "java Main", "JAVA_TOOL_OPTIONS=-XX:+UnlockDiagnosticVMOptions")), "Unlock")
 	once := launched(jvmOf(t, "17", "java Main"))
 	assert.Equal(t, once, launched(jvmOf(t, "17", once)), "the launcher may execute itself again")
