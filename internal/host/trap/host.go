@@ -93,6 +93,14 @@ var Available = sync.OnceValue(func() error {
 	return nil
 })
 
+// CheckHost tries the mechanisms that hardware, a hypervisor or a container can break. It takes a few seconds at most.
+func CheckHost() (all []HostCheck) {
+	for _, c := range child.CheckMechanisms() {
+		all = append(all, HostCheck(c))
+	}
+	return all
+}
+
 // idsPerIncarnation keeps the process ids of incarnations apart, so that a stale pid file names no process. Those with a
 // fixed boot share theirs.
 const idsPerIncarnation = 1000

@@ -16,6 +16,9 @@ func Available() error {
 		"; here, replay --real runs a saved plan without the simulator")
 }
 
+// CheckHost has only that to report.
+func CheckHost() []HostCheck { return []HostCheck{{Name: "platform", Err: Available()}} }
+
 func connectSockets(*Guest, *socket.Config) {}
 
 func startHost(*Guest, *program.Program) (incarnation, error) { return nil, Available() }

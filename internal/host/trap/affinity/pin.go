@@ -96,3 +96,21 @@ func processorTime() (total time.Duration) {
 	}
 	return total
 }
+
+// Allowed returns the processors on which this thread may run.
+func Allowed() (all []int) {
+	m, _ := maskOf(0)
+	for cpu := range 64 * len(m) {
+		if m[cpu/64]>>(cpu%64)&1 != 0 {
+			all = append(all, cpu)
+		}
+	}
+	return all
+}
+
+// Move confines a thread of any process to one processor.
+func Move(tid, cpu int) {
+	var m mask
+	m[cpu/64] = 1 << (cpu % 64)
+	m.applyTo(tid)
+}

@@ -1,6 +1,10 @@
 package arch
 
-import "syscall"
+import (
+	"encoding/binary"
+	"slices"
+	"syscall"
+)
 
 // Where the clock page is, and where a program is moved if its addresses are random. With 32 random bits, which is the most, the
 // kernel's base for mappings is between the two ends of the reservation.
@@ -58,6 +62,20 @@ func Spawner() []byte {
 		0xbf, 127, 0, 0, 0, // MOVL $127, DI
 		0xb8, syscall.SYS_EXIT_GROUP, 0, 0, 0, 0x0f, 0x05,
 	}
+}
+
+// ProbeCode is the Probe of this architecture.
+var ProbeCode = Probe{
+	Program: slices.Concat(
+		[]byte{0x48, 0x89, 0xc7, 0xb8, syscall.SYS_GETPPID, 0, 0, 0, 0x0f, 0x05},        // MOVQ AX, DI; the call
+		binary.LittleEndian.AppendUint64([]byte{0xbf, 1, 0, 0, 0, 0x48, 0xbe}, Scratch), // MOVL $1, DI; MOVQ $Scratch, SI
+		[]byte{0xff, 0xd0, 0xeb, 0xe3}, // CALL AX; JMP to the beginning
+	),
+	Spin: []byte{
+		0x31, 0xc0, 0xf0, 0x48, 0x0f, 0xc1, 0x06, // XORL AX, AX; LOCK XADDQ AX, (SI)
+		0x48, 0x85, 0xc0, 0x74, 0xf4, 0xc3, // TESTQ AX, AX; JZ to the beginning; RET
+	},
+	Constant: func(n uint32) []byte { return append(binary.LittleEndian.AppendUint32([]byte{0xb8}, n), 0xc3) }, // MOVL $n, AX; RET
 }
 
 // OldGoTicks are the forms of cputicks in the runtime of Go before 1.22, each with code that returns zero.

@@ -49,10 +49,11 @@ var CallInstruction = encode(0xd4000001)
 const callSize = 4
 
 type machineCode struct {
-	launcher, spawner, mapClock, substitute function
-	clockGettime, gettimeofday, getrandom   function
-	park, interject, ticks, random          function
-	save, agent, poll                       function
+	launcher, spawner, probe, spin        function
+	mapClock, substitute                  function
+	clockGettime, gettimeofday, getrandom function
+	park, interject, ticks, random        function
+	save, agent, poll                     function
 }
 
 // VDSOFunctions are those that the clock page replaces, in the order in which it has them.
@@ -71,6 +72,15 @@ func Launcher() []byte { return code.launcher[:] }
 
 // Spawner returns the code of child.Spawner. It gives execve neither a path nor arguments: whoever traps the call supplies them.
 func Spawner() []byte { return code.spawner[:] }
+
+// ProbeCode is the Probe of this architecture.
+var ProbeCode = Probe{
+	Program: code.probe[:], Spin: code.spin[:],
+	Constant: func(n uint32) []byte {
+		const ret = 0xd65f03c0
+		return append(setR0(uint64(n)), encode(ret)...)
+	},
+}
 
 // OldGoTicks is empty: here the runtime of Go has always taken its ticks from the clock.
 var OldGoTicks []Replacement

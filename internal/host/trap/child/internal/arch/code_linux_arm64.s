@@ -11,6 +11,7 @@
 #define SYS_nanosleep 101
 #define SYS_clock_gettime 113
 #define SYS_gettimeofday 169
+#define SYS_getppid 173
 #define SYS_gettid 178
 #define SYS_clone 220
 #define SYS_execve 221
@@ -75,6 +76,25 @@ execute:
 	CALL_KERNEL(SYS_execve)
 	MOVD $127, R0
 	CALL_KERNEL(SYS_exit_group)
+
+// probe and spin are described at the type Probe.
+TEXT probe<>(SB), NOSPLIT|NOFRAME, $0
+again:
+	CALL_KERNEL(SYS_getppid)
+	MOVD R0, R2
+	MOVD $1, R0
+	SET32(const_Scratch, R1)
+	MOVK $(const_Scratch&0xffff00000000), R1
+	CALL (R2)
+	B    again
+
+TEXT spin<>(SB), NOSPLIT|NOFRAME, $0
+again:
+	LDAXR (R1), R0
+	STLXR R0, (R1), R2
+	CBNZ  R2, again
+	CBZ   R0, again
+	RET
 
 // mapClock maps the clock page, and repeats the system call before it, whose first argument it is given as the result. Its
 // first instruction stands for that call, and is not copied.
@@ -328,6 +348,8 @@ TEXT ·locate(SB), NOSPLIT, $0-8
 	MOVD c+0(FP), R0
 	STORE(launcher, machineCode_launcher)
 	STORE(spawner, machineCode_spawner)
+	STORE(probe, machineCode_probe)
+	STORE(spin, machineCode_spin)
 	STORE(mapClock, machineCode_mapClock)
 	STORE(substitute, machineCode_substitute)
 	STORE(park, machineCode_park)

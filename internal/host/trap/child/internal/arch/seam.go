@@ -30,6 +30,17 @@ type Base struct{ Get, Set Call }
 // Replacement is code that is written over the beginning of other code.
 type Replacement struct{ Old, New []byte }
 
+// Probe is the code with which package child tests a machine.
+type Probe struct {
+	// Program stops in getppid. It calls the address that it gets there with the arguments 1 and Scratch, and stops again with the
+	// result as argument 0.
+	Program []byte
+	// Spin is a function that returns the word at argument 1 when that is not 0. Until then it rewrites the word atomically.
+	Spin []byte
+	// Constant makes a function that returns a number.
+	Constant func(uint32) []byte
+}
+
 // What each architecture supplies.
 var (
 	// Addresses, sizes and facts.
@@ -43,6 +54,7 @@ var (
 	_ func() []byte = Launcher
 	_ func() []byte = Spawner
 	_ func() []byte = CodePage
+	_ Probe         = ProbeCode
 
 	// Leading a thread that is stopped in a call.
 	_ func(function uint64) Lead                       = Divert

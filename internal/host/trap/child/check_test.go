@@ -1,0 +1,31 @@
+//go:build linux && (amd64 || arm64)
+
+package child
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
+)
+
+func TestEveryMechanismWorksHere(t *testing.T) {
+	realproc.Need(t)
+	all := CheckMechanisms()
+	require.Len(t, all, 6, all)
+	for _, c := range all {
+		assert.NoError(t, c.Err, c.Name)
+		t.Log(c.Name, c.Detail)
+	}
+}
+
+func TestStaleCodeFailsItsCheck(t *testing.T) {
+	realproc.Need(t)
+	fresh := arch.ProbeCode.Constant
+	t.Cleanup(func() { arch.ProbeCode.Constant = fresh })
+	arch.ProbeCode.Constant = func(n uint32) []byte { return fresh(min(n, 4)) }
+	assert.EqualError(t, try("code", (*probe).checkCode).Err, "round 5: the program has returned 4 instead of 5")
+}
