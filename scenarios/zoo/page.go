@@ -50,8 +50,24 @@ const elsewhere = `
 | a read whose zxid is taken after the read | reads-show-committed: a read and its zxid are one atomic step |
 `
 
+// eachBugElsewhere stands in the manual for the rows of WritePage, which the stored results and a command already have.
+const eachBugElsewhere = `[The stored results](../../testdata/zoo.jsonl) have the runs, the CPU time and the rule for each bug.
+[The record](../../scenarios/zoo/record.txt) has the stars.
+`
+
 // WritePage writes the results of every bug.
 func (all Results) WritePage(w io.Writer) error {
+	var rows strings.Builder
+	rows.WriteString("| bug | reported as | wave | found | runs | CPU s | rule |\n|---|---|---|---|---|---|---|\n")
+	for _, i := range bugs.All() {
+		all.writeBug(&rows, i)
+	}
+	_, err := io.WriteString(w, all.page(rows.String()))
+	return err
+}
+
+// page returns the page of the zoo, with eachBug as the text of the section "Each bug".
+func (all Results) page(eachBug string) string {
 	var b strings.Builder
 	var names []string
 	for _, s := range Scenarios() {
@@ -61,15 +77,11 @@ func (all Results) WritePage(w io.Writer) error {
 	all.writeTotals(&b)
 	all.writeWaves(&b)
 	all.writeMissed(&b)
-	b.WriteString("\n## Each bug\n\n| bug | reported as | wave | found | runs | CPU s | rule |\n|---|---|---|---|---|---|---|\n")
-	for _, i := range bugs.All() {
-		all.writeBug(&b, i)
-	}
+	b.WriteString("\n## Each bug\n\n" + eachBug)
 	b.WriteString(savedPlans)
 	b.WriteString(elsewhere)
 	b.WriteString("\n## What they do\n\n`zoobreak list bugs` describes each bug in one line, and `zoobreak explain BUG` shows step by step how it fails, and which rule must catch it.\n")
-	_, err := io.WriteString(w, b.String())
-	return err
+	return b.String()
 }
 
 func (all Results) writeTotals(b *strings.Builder) {

@@ -26,14 +26,23 @@ func TestThePageOfTheZoo(t *testing.T) {
 	all, err := Load(stored)
 	require.NoError(t, err)
 	require.NotEmpty(t, all)
-	var b strings.Builder
-	require.NoError(t, all.WritePage(&b))
+	want := all.page(eachBugElsewhere)
 	if *rewrite {
-		require.NoError(t, os.WriteFile(page, []byte(b.String()), 0o644))
+		require.NoError(t, os.WriteFile(page, []byte(want), 0o644))
 	}
 	got, err := os.ReadFile(page)
 	require.NoError(t, err)
-	require.Equal(t, b.String(), string(got), "after an intended change: go test ./scenarios/zoo -run Page -rewrite")
+	require.Equal(t, want, string(got), "after an intended change: go test ./scenarios/zoo -run Page -rewrite")
+}
+
+func TestWritePageHasARowForEachBug(t *testing.T) {
+	all, err := Load(stored)
+	require.NoError(t, err)
+	var b strings.Builder
+	require.NoError(t, all.WritePage(&b))
+	for _, i := range bugs.All() {
+		require.Contains(t, b.String(), "\n| "+starred(i.Bug)+" | "+i.Jira+" | ")
+	}
 }
 
 // Bugs are hunted in scenarios that are exact, and what is stored is of bugs that there are.

@@ -90,7 +90,7 @@ func TestTheExampleOfTheTransactionsPage(t *testing.T) {
 	if !netns.Enter(t) {
 		return
 	}
-	x := openTutorial(t, "docs/transactions.md", "ls /usr/lib/postgresql/15/bin/postgres && python3 -c 'import psycopg2'")
+	x := openTutorial(t, "docs/reference/transactions.md", "ls /usr/lib/postgresql/15/bin/postgres && python3 -c 'import psycopg2'")
 	x.write("postgres.yaml", x.blocks[0])
 	x.write("driver.py", x.blocks[1])
 	x.expect(x.commands[0]+" --shrink 0", 1, "rule G2-item")

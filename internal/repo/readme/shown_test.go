@@ -56,7 +56,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 	"docs/plans.md":          {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}},
 	"docs/real-replay.md":    {{"zoobreak", "TestTheCommandsOfTheRealReplayPage"}, {"pytest", "TestTheCommandsOfTheRealReplayPage"}},
 	"docs/reports.md":        {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}, {"tshark", "TestTheClusterOfTheREADME"}},
-	"docs/transactions.md":   {{"zoobreak hunt", "TestTheExampleOfTheTransactionsPage"}},
+	"docs/reference/transactions.md":   {{"zoobreak hunt", "TestTheExampleOfTheTransactionsPage"}},
 	"examples/clusters/README.md": {
 		{"zoobreak", "TestTheCommandsOfTheClustersPage"}, {"LINEARIZABLE=1 zoobreak hunt", "TestTheCommandsOfTheClustersPage"},
 	},
