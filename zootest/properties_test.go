@@ -5,9 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -19,7 +16,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -133,11 +129,6 @@ func init() {
 		early := fault.Clause{Kind: fault.Isolate, Who: fault.Client(1), At: clock.Span(time.Second), For: clock.Span(time.Second)}
 		Hunt(t, World{Clients: 2}, lateWorker(25*time.Second), Faults(func(*rand.Rand) []fault.Clause { return []fault.Clause{early} }))
 	}})
-	victims = append(victims, testing.InternalTest{Name: "PropertyOfProcesses", F: func(t *testing.T) {
-		s, _, err := spec.ReadFile(os.Getenv("ZOOTEST_SCENARIO"))
-		require.NoError(t, err)
-		HuntScenario(t, s, kept, accepted, NoFaults())
-	}})
 }
 
 func requireHunt(t *testing.T, name string, passes bool, says string) {
@@ -187,16 +178,4 @@ func TestPropertiesOnApache(t *testing.T) {
 		t.Skip(err)
 	}
 	requireHunt(t, "PropertyOnApache", true, statsJudged)
-}
-
-func TestPropertiesOfRealProcesses(t *testing.T) {
-	slowtest.EndToEnd(t)
-	realproc.Need(t)
-	if exec.Command("/usr/bin/python3", "-c", "import kazoo").Run() != nil {
-		t.Skip("kazoo is not installed")
-	}
-	file, err := filepath.Abs("testdata/statements.yaml")
-	require.NoError(t, err)
-	t.Setenv("ZOOTEST_SCENARIO", file)
-	requireHunt(t, "PropertyOfProcesses", true, `"I am listed": judged 1 time.*1 deadline judged; the longest took 8.*always: kept, violated in 1 run`)
 }

@@ -2,7 +2,7 @@
 //
 // Owns: the table of import arrows, the list of packages outside the pure zone, what is
 // forbidden inside it, the layout every package has, which fields hold text that no code may parse, and which third-party modules the
-// library packages may pull in.
+// library packages and their tests may pull in.
 //
 // Does not own: formatting and vet, which the Go tools check.
 //

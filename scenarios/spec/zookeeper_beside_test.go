@@ -1,4 +1,4 @@
-package scenarios_test
+package spec_test
 
 import (
 	"fmt"
