@@ -16,6 +16,7 @@ import (
 type hunter struct {
 	binary, name string
 	seeds        int
+	processes    bool   // with that setting
 	shrinks      bool   // with the default budget
 	keep         string // a folder for the findings, or ""
 
@@ -26,6 +27,7 @@ type hunter struct {
 type finding struct {
 	Rule      string `json:"rule"`
 	Signature string `json:"signature"`
+	Tier      string `json:"tier"`
 	Plan      struct {
 		Seed   int               `json:"seed,string"`
 		Faults []json.RawMessage `json:"faults"`
@@ -66,7 +68,7 @@ func (h *hunter) hunt(m coord.Mistake, first, last int, flags ...string) (*findi
 		return nil, fmt.Errorf("%s failed without a finding: %w\n%s", m.Test, failure, output)
 	}
 	if f != nil && h.keep != "" && m.Name != "" {
-		err = os.CopyFS(filepath.Join(h.keep, m.Name, filepath.Base(h.binary), h.name), os.DirFS(filepath.Join(dir, "zoobreak-out")))
+		err = os.CopyFS(filepath.Join(h.keep, m.Name, h.label(), h.name), os.DirFS(filepath.Join(dir, "zoobreak-out")))
 	}
 	if err == nil && h.shrinks && m.Name != "" {
 		err = h.replayOnCorrect(dir, m)
@@ -78,6 +80,9 @@ func (h *hunter) test(dir string, m coord.Mistake, flags ...string) (output []by
 	test := exec.Command(h.binary, append([]string{"-test.run=^" + m.Test + "$"}, flags...)...)
 	test.Dir = dir
 	test.Env = append(os.Environ(), "MISTAKE="+m.Name, "SUBTEST="+h.name)
+	if h.processes {
+		test.Env = append(test.Env, "ZOOBREAK_PROCESSES=1")
+	}
 	output, err = test.CombinedOutput()
 	if state := test.ProcessState; state != nil && m.Name != "" {
 		h.cpu += state.UserTime() + state.SystemTime()

@@ -23,6 +23,7 @@ func main() {
 	seeds := flag.Int("seeds", 200, "how many seeds a mistake gets at most")
 	ofServices := flag.Bool("services", false, "the binaries are tests of package services, and not of coord")
 	shrinks := flag.Bool("shrink", false, "shrink each finding, count its faults, and replay its plan on the correct form")
+	processes := flag.Bool("processes", false, "also hunt with each client in a process of its own, with the first binary")
 	keep := flag.String("keep", "", "copy the findings into this new `folder`, for bench/leads")
 	together := flag.Int("together", 0, "with -services: hunt so many combinations of three mistakes, which each name draws anew")
 	faults := flag.String("faults", "", "hunt no mistakes, but count the faults of each pattern in the `tests` that match this regular expression")
@@ -39,6 +40,13 @@ func main() {
 	for _, binary := range flag.Args() {
 		for name := range strings.SplitSeq(*names, ",") {
 			columns = append(columns, &hunter{binary: binary, name: name, seeds: *seeds, shrinks: *shrinks, keep: *keep})
+		}
+	}
+	for _, h := range columns { // which does not see those that are appended
+		if *processes && h.binary == flag.Arg(0) {
+			apart := *h
+			apart.processes = true
+			columns = append(columns, &apart)
 		}
 	}
 	mistakes := coord.Mistakes
@@ -65,7 +73,7 @@ func main() {
 func measure(columns []*hunter, mistakes []coord.Mistake) error {
 	fmt.Print("| mistake |")
 	for _, h := range columns {
-		fmt.Printf(" %s, %s |", filepath.Base(h.binary), h.name)
+		fmt.Printf(" %s, %s |", h.label(), h.name)
 	}
 	fmt.Printf(" rules |\n%s|\n", strings.Repeat("|---", len(columns)+2))
 	early, found, small := make([]int, len(columns)), make([]int, len(columns)), make([]int, len(columns))
@@ -83,6 +91,10 @@ func measure(columns []*hunter, mistakes []coord.Mistake) error {
 			}
 			if f == nil {
 				fmt.Print(" missed |")
+				continue
+			}
+			if h.processes && f.Tier != "process" {
+				fmt.Print(" needs shared memory |")
 				continue
 			}
 			fmt.Printf(" %s |", h.cell(f))
@@ -108,6 +120,13 @@ func measure(columns []*hunter, mistakes []coord.Mistake) error {
 		fmt.Printf("Of those, %v were shrunk to at most one fault. The correct forms pass every shrunk plan.\n", small)
 	}
 	return nil
+}
+
+func (h *hunter) label() string {
+	if h.processes {
+		return "processes"
+	}
+	return filepath.Base(h.binary)
 }
 
 func (h *hunter) cell(f *finding) string {
