@@ -1,11 +1,14 @@
 package zootest
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"strings"
+	"testing"
 
 	"github.com/zoobreak/zoobreak/internal/host/goclient"
+	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -20,6 +23,14 @@ var initialEnvironment = os.Environ()
 
 // simulatedVariables are those that the simulated host has values of its own for, or that only tell one shell from another.
 var simulatedVariables = []string{"HOME", "PATH", "TMPDIR", "TZ", "PWD", "OLDPWD", "SHLVL", "_", "GOCOVERDIR"}
+
+func (w World) blueprintOfProcesses(t *testing.T, program func(p *Process), options []Option) (blueprint, error) {
+	t.Helper()
+	if err := trap.Available(); err != nil {
+		return blueprint{}, fmt.Errorf("the setting processes: %w", err)
+	}
+	return w.blueprint(t, program, options, true)
+}
 
 // runAsProcesses makes each client of a World's scenario start this test binary.
 func runAsProcesses(s *scenarios.Scenario) {

@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -18,9 +20,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -44,6 +48,7 @@ func usesEveryMethod(t *testing.T) func(*Process) {
 		assert.Equal(t, p.Hosts()[p.Index()-1], p.Host())
 		conn := dialsByItself(p)
 		t.Cleanup(conn.Close)
+		p.Printf("zoobreak: this is no declaration")
 		fmt.Print("half a line")
 		node, data := fmt.Sprint("/odd name ", p.Index()), []byte("two\nlines \xff%")
 		require.NoError(t, p.Attempt("create", func() error { _, err := conn.Create(node, data, 0, zk.WorldACL(zk.PermAll)); return err }))
@@ -110,6 +115,7 @@ func init() {
 	victims = append(victims, []testing.InternalTest{
 		{Name: "EveryMethod", F: func(t *testing.T) {
 			t.Run("a table/row", func(t *testing.T) {
+				t.Parallel()
 				Hunt(t, pair, usesEveryMethod(t), asProcesses, Operations(func(*rand.Rand, int) []workloads.Op {
 					return []workloads.Op{{Do: "first", At: 1e9}, {Do: "second", At: 2e9}}
 				}), Accept("variable-not-shared", "each client counts its own starts"))
@@ -164,9 +170,45 @@ func init() {
 				assert.NoError(t, err)
 			})
 		}},
+		{Name: "Digests", F: printDigests},
+		{Name: "Spins", F: func(t *testing.T) {
+			Hunt(t, small, reads(func(*Process) {
+				for starts == 0 {
+				}
+			}))
+		}},
+		{Name: "SharesAfterAKill", F: func(t *testing.T) {
+			Hunt(t, World{Servers: 1, Clients: 2, Kills: true}, func(p *Process) {
+				if p.Life() > 1 {
+					Shared[int](p)
+				}
+				readRoot(p)
+			})
+		}},
 		{Name: "CorrectOnWheel", F: func(t *testing.T) { Hunt(t, small, onWheel(alone)) }},
 		{Name: "BrokenOnWheel", F: func(t *testing.T) { Hunt(t, pair, onWheel(unlocked)) }},
 	}...)
+}
+
+// printDigests runs the plans of some seeds, each with new processes.
+func printDigests(t *testing.T) {
+	world, program := World{Kills: true, Pauses: true, Clocks: true}, func(p *Process) {
+		conn := dialsByItself(p)
+		defer conn.Close()
+		locker(time.Second)(p, conn)
+	}
+	if isClient {
+		Hunt(t, world, program)
+	}
+	b, err := world.blueprintOfProcesses(t, program, nil)
+	require.NoError(t, err)
+	seeds, _ := strconv.ParseUint(os.Getenv("ZOOTEST_SEEDS"), 10, 64)
+	for seed := range seeds {
+		out, _ := scenarios.Run(b.scenario, b.scenario.Draw(seed+1), scenarios.Options{})
+		require.NotEqual(t, outcome.Unknown, out.Verdict, out.Reason)
+		require.Greater(t, out.Calls, uint64(1000))
+		fmt.Println("digest", out.Digest)
+	}
 }
 
 // withoutFaults hunts one seed of a victim, and returns its output.
@@ -260,4 +302,36 @@ func TestAFindingOfClientsThatNeverConnectedIsNotKept(t *testing.T) {
 	output := withoutFaults(t, dir, "DialsByItself", false)
 	require.Regexp(t, `dials by itself.* continues with each client in a process(?s:.*)1 seed passed(?s:.*)add the option`, output)
 	require.Empty(t, files(t, filepath.Join(dir, kept, "*.json")))
+}
+
+func TestProcessesGiveEqualDigestsInAnotherShell(t *testing.T) {
+	realproc.Need(t)
+	slowtest.Mark(t)
+	seeds := slowtest.Size(3, 100)
+	t.Setenv("ZOOTEST_SEEDS", strconv.Itoa(seeds))
+	digests := func() []string {
+		passed, output := victim(t, t.TempDir(), "^Digests$")
+		require.True(t, passed, output)
+		return regexp.MustCompile(`digest \w+`).FindAllString(output, -1)
+	}
+	first := digests()
+	require.Len(t, slices.Compact(slices.Clone(first)), seeds)
+	t.Setenv("ZOOTEST_UNUSED", strings.Repeat("x", 10_000))
+	t.Setenv("ZOOTEST_ALSO_UNUSED", "1")
+	require.Equal(t, first, digests())
+}
+
+func TestABusyLoopOfAProcessIsAFinding(t *testing.T) {
+	t.Parallel()
+	slowtest.LongOnly(t, "the loop spins for many seconds of real time")
+	require.Regexp(t, `program-stuck \[bug\].* at processes_test\.go:\d+`, withoutFaults(t, t.TempDir(), "Spins", false, "-zoobreak.processes"))
+}
+
+func TestARefusalThatNeedsAFaultEndsTheHuntToo(t *testing.T) {
+	t.Parallel()
+	realproc.Need(t)
+	slowtest.Mark(t)
+	passed, output := victim(t, t.TempDir(), "^SharesAfterAKill$", "-zoobreak.processes", "-zoobreak.seeds=1..20", "-zoobreak.workers=1")
+	require.True(t, passed, output)
+	require.Contains(t, output, "stays in one process")
 }

@@ -59,7 +59,7 @@ func (h *hunt) warnOfFile() {
 
 // warnOfStockRuntime is an Option.
 func warnOfStockRuntime(h *hunt) {
-	const text = "Pauses, Kills, Clocks and Slowness are left out under plain go test: run this test with zoobreak test to get them for your clients"
+	const text = "Pauses, Kills, Clocks and Slowness are left out under plain go test: run this test with zoobreak test to get them for your clients, or with the setting processes"
 	h.warnOfLostMode("faults of clients", text)
 }
 

@@ -32,7 +32,7 @@ import (
 type Process = guest.Process
 
 // Shared returns the T that all programs of a run share, initially zero, such as the table of a mock database. Access it
-// only inside p.Query and p.Effect.
+// only inside p.Query and p.Effect. With the setting processes it fails the test.
 func Shared[T any](p *Process) *T { return guest.Shared[T](p) }
 
 // World is the shape of the simulated world. Zero fields take the default.
@@ -54,10 +54,11 @@ type World struct {
 	Moves    bool // servers restart at new addresses under the same names; the program must connect by name
 	DataLoss bool // the ensemble comes back empty, or from an old backup; locks are excused until the clients have recovered
 
-	Pauses   bool // in tier B, processes are also paused, as by a long garbage collection
-	Kills    bool // in tier B, they are also killed or lose power, and the program is run again: see p.Life
-	Clocks   bool // in tier B, their clocks also run fast or slow, freeze, and jump
-	Slowness bool // in tier B, they are also slow: their reads and writes on the network take time, and queue up
+	// These need tier B, or the setting processes.
+	Pauses   bool // processes are also paused, as by a long garbage collection
+	Kills    bool // they are also killed or lose power, and the program is run again: see p.Life
+	Clocks   bool // their clocks also run fast or slow, freeze, and jump
+	Slowness bool // they are also slow: their reads and writes on the network take time, and queue up
 
 	// ZooKeeper is the release that the servers behave like: "3.8.0" (the default), "3.9" or "3.10".
 	ZooKeeper string
@@ -91,7 +92,7 @@ func (w World) blueprint(t *testing.T, program func(p *Process), options []Optio
 	b = blueprint{facts: settings.OneProgram | settings.GoProgram, options: withProgram(options, program)}
 	if !asProcesses {
 		original := w
-		b.asProcesses = func() (blueprint, error) { return original.blueprint(t, program, options, true) }
+		b.asProcesses = func() (blueprint, error) { return original.blueprintOfProcesses(t, program, options) }
 	}
 	if hurtsClients := w.Pauses || w.Kills || w.Clocks || w.Slowness; hurtsClients && !guest.Exact && !asProcesses {
 		b.options = append(b.options, warnOfStockRuntime, func(h *hunt) { h.killsLeftOut = w.Kills })

@@ -105,7 +105,12 @@ func (l *Link) Refuse(call, remedy string) {
 func (l *Link) Elapsed() time.Duration { return ask(l, &l.times, Message{AsksTime: true}.line()) }
 
 // Print writes a line of output.
-func (l *Link) Print(line string) { l.write(line) }
+func (l *Link) Print(line string) {
+	if lines.MayDeclare(line) {
+		line, _ = new(lines.Writer).Line(record.Output{Line: line})
+	}
+	l.write(line)
+}
 
 // Do declares a request that has no answer, or prints a line of output.
 func (l *Link) Do(q record.Request) {

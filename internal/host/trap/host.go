@@ -35,6 +35,8 @@ type host struct {
 	key     rng.Key
 	points  CrashPoints
 
+	lateVariables *lateVariables // nil unless the first process lacks some
+
 	sockets *socket.Stack
 	files
 	shared []*sharedSegment
@@ -157,7 +159,7 @@ func (h *host) startLauncher() (launcher *tape.Thread, first *process, err error
 	if errno != 0 {
 		err = fmt.Errorf("%s cannot be executed: %w", h.program.Path, errno)
 	} else {
-		command.Env = h.withoutLeakSanitizer(command.Env)
+		command.Env = h.withPlaceholders(first.executable, h.withoutLeakSanitizer(command.Env))
 		if c := &h.guest.config; h.booting {
 			launcher, err = c.Tape.Restart(c.HostName, command, policyFor(h.rules))
 		} else {

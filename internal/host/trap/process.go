@@ -119,6 +119,7 @@ const maxThreads = 2000
 
 // create starts a thread or a process.
 func (t *thread) create(flags uint64) result {
+	t.giveVariables()
 	kind, parentWord, childWord := flags&^(cloneCommon|cloneUnused), t.Args[2], t.Args[abi.CloneChildID]
 	switch {
 	case t.parks():

@@ -1,4 +1,5 @@
-// Package golang reads the goroutines of a Go program while the simulator has stopped all its threads.
+// Package golang reads the goroutines of a Go program while the simulator has stopped all its threads. It can also give
+// such a program its environment.
 //
 // go test strips the symbols and the debugging information of its binaries. So this package uses only what the runtime itself
 // needs: the table of functions and lines, and the descriptions of types, which name the fields of a goroutine. It has no

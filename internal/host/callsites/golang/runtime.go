@@ -8,7 +8,7 @@ import (
 
 // runtimeLayout says where the runtime keeps its goroutines.
 type runtimeLayout struct {
-	all uint64 // the address of the slice runtime.allgs
+	all, variables uint64 // the addresses of the slices runtime.allgs and runtime.envs
 
 	// The offsets of fields in runtime.g, and of the thread's id in runtime.m.
 	id, status, stackTop, sp, pc, link, syscallSP, syscallPC, thread, threadID uint64
@@ -18,23 +18,23 @@ func readRuntime(t *table, m *remote.Memory) runtimeLayout {
 	g := goroutineType(t, m)
 	saved := g.field("sched")
 	return runtimeLayout{
-		all: listOfGoroutines(t, m),
-		id:  g.field("goid").offset, status: g.field("atomicstatus").offset, stackTop: g.field("stack").field("hi").offset,
+		all: sliceSetBy(t, m, "runtime.allgadd"), variables: sliceSetBy(t, m, "runtime.goenvs_unix"),
+		id: g.field("goid").offset, status: g.field("atomicstatus").offset, stackTop: g.field("stack").field("hi").offset,
 		sp: saved.field("sp").offset, pc: saved.field("pc").offset, link: saved.field("lr").offset,
 		syscallSP: g.field("syscallsp").offset, syscallPC: g.field("syscallpc").offset,
 		thread: g.field("m").offset, threadID: g.field("m").target().field("procid").offset,
 	}
 }
 
-// listOfGoroutines finds the only slice of which the function that appends to it uses all three words.
-func listOfGoroutines(t *table, m *remote.Memory) uint64 {
-	used := references(t.functionNamed("runtime.allgadd"), m)
+// sliceSetBy finds the only variable of which a function uses three words in a row.
+func sliceSetBy(t *table, m *remote.Memory, function string) uint64 {
+	used := references(t.functionNamed(function), m)
 	for _, a := range used {
 		if slices.Contains(used, a+8) && slices.Contains(used, a+16) {
 			return a
 		}
 	}
-	remote.Fail("its list of goroutines was not found")
+	remote.Fail("the list of %s was not found", function)
 	return 0
 }
 

@@ -1,4 +1,4 @@
-// Package processes finds the lines of unmodified Java and Python programs that made the requests and declarations of a run,
+// Package processes finds the lines of unmodified Java, Python and Go programs that made the requests and declarations of a run,
 // and those at which their threads slept. It reads a process while the simulator has stopped it in a system call.
 //
 // ZooKeeper's clients queue a request on the caller's thread, and write it on their own. So the caller's lines are kept with
@@ -9,7 +9,7 @@
 //
 // Owns: what is known of ZooKeeper's client, Curator, kazoo and Java's executors; the search for the user's source.
 //
-// Does not own: the layouts of runtimes (hotspot, cpython), or when a thread stops (internal/host/trap).
+// Does not own: the layouts of runtimes (hotspot, cpython, golang), or when a thread stops (internal/host/trap).
 //
 // May import: clock, history, wire, internal/histories/frames and recorded, and internal/host/callsites with its subpackages.
 //

@@ -71,7 +71,7 @@ func (p *Process) look(x *goProgram) {
 
 // runsTest reports whether a call only waits for a subtest or for a test's program.
 func runsTest(s history.Site) bool {
-	return s.Function == "testing.(*T).Run" || strings.HasSuffix(s.Function, "/zootest.(*hunt).beClient")
+	return s.Function == "testing.(*T).Run" || s.Function == "testing.runTests" || strings.HasSuffix(s.Function, "/zootest.(*hunt).beClient")
 }
 
 // Polls takes a thread that blocks until a descriptor is ready. In Go, no goroutine can run then.

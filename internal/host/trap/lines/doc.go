@@ -1,7 +1,7 @@
 // Package lines reads a program's output: its declarations, also in a logger's lines and in the format of Antithesis's SDKs,
 // the lines that patterns turn into declarations, and the exception or panic of which it dies. docs/programs.md has the syntax.
 //
-// Owns: the syntax of declarations, and their tallies.
+// Owns: the syntax of declarations, also the escaped one of Go clients, and their tallies.
 //
 // Does not own: what they mean in a history (internal/host/machine/record).
 //

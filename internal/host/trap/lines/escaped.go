@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"strconv"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
@@ -22,9 +23,13 @@ const escaped = "escaped"
 // onlyEscaped are the declarations that have no plain form.
 var onlyEscaped = map[string]declaration{
 	"attempt-left":    {parse: parseAttemptLeft},
+	"output":          {parse: func(a *arguments) record.Request { return record.Output{Line: a.required()} }},
 	"operation":       {parse: parseOperation},
 	"operation-ended": {parse: parseOperationEnded},
 }
+
+// MayDeclare reports whether a line of output must be escaped, because a Reader might take a part of it for a declaration.
+func MayDeclare(line string) bool { return strings.Contains(line, marker) }
 
 // Writer makes the lines of one incarnation's requests. The zero value is ready for use.
 type Writer struct {
@@ -92,6 +97,8 @@ var itemWords = map[history.FactKind]string{
 // statementWords returns those of a request that refers to no other, or nil.
 func statementWords(request record.Request) []string {
 	switch q := request.(type) {
+	case record.Output:
+		return []string{"output", q.Line}
 	case record.View:
 		return []string{"view", q.Path, q.Data}
 	case record.ViewMissing:

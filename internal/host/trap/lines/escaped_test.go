@@ -20,7 +20,7 @@ func requestsWith(text string) []record.Request {
 	call := &record.Call{Op: history.Op{Kind: history.Operation, Name: text, Text: text, Args: `{"a": 1}`, Process: record.AnyProcess, Token: 3}}
 	return []record.Request{
 		record.View{Path: text, Data: text}, record.ViewMissing{Path: text}, record.ViewChildren{Path: text, Children: []string{text, "[a,b]"}},
-		record.Registered{Path: text}, record.Leading{Path: text, Token: -1}, record.NotLeading{Path: text}, record.Retract{Path: text},
+		record.Output{Line: text}, record.Registered{Path: text}, record.Leading{Path: text, Token: -1}, record.NotLeading{Path: text}, record.Retract{Path: text},
 		record.Permits{Lock: text, N: 2}, record.Eventually{Name: name, Holds: true}, record.Happened{Name: name, ID: text},
 		record.Within{Name: name, ID: text, Limit: time.Microsecond}, record.Within{Name: name, ID: text, Limit: time.Hour, DuringFaults: true},
 		record.Flow{Kind: factkind.DeclaredArrived, Name: text, Parties: 2}, record.Flow{Kind: factkind.DeclaredLeft, Name: text},
