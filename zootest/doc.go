@@ -27,6 +27,10 @@
 // Under plain go test a replay can occasionally differ. Under "zoobreak test" the seed also schedules
 // goroutines, so runs are deterministic, and processes can be paused and killed.
 //
+// If a library dials by itself, keeps its client in a package variable, or starts goroutines in init, add the option
+// Setting("processes", "true"). Each client is then a process of its own, on Linux. That also gives deterministic runs, pauses
+// and kills under plain go test, but the clients share no memory.
+//
 // # What a program calls
 //
 // A program declares what it believes, and the checkers compare that with what happened. Most need only these methods of
@@ -88,6 +92,7 @@
 //	                      0 ends the test at the first failure
 //	-zoobreak.strategy    a search strategy, such as portfolio; seeds are then run numbers
 //	-zoobreak.break       with a plan or a seed: stop before this event, in the debugger if attached
+//	-zoobreak.processes   each client in a process of its own
 //	-zoobreak.exact       fail unless the test runs under zoobreak test
 //	-zoobreak.schedule    the goroutine order under zoobreak test
 package zootest
