@@ -26,6 +26,9 @@ TOOLS = internal/repo/tidy internal/repo/mutants bench
 # The example modules that CI builds, besides etcd. The others have large dependencies.
 EXAMPLES = etcd-raft hashicorp-raft memberlist valkeyrie
 
+# The example modules with tests that run only in tier B, besides etcd and those of field. make examples ALL=1 runs them.
+TIER_B_EXAMPLES = hashicorp-raft kubernetes memberlist nats redsync
+
 # Settings that save CPU time and change no machine code. Debug information is a sixth of the compile time.
 # They also reach the go commands that tests start. make check runs go vet.
 QUICK = GOGC=800 GOFLAGS="$$(go env GOFLAGS) -vet=off -ldflags=-w -gcflags=all=-dwarf=false"
@@ -100,6 +103,9 @@ ZOOKEEPER =
 # The tests that make go-suite runs, as a pattern such as ^os.TestFifo.
 GO_SUITE = .
 
+# ALL=1 makes make examples and make example-plans reach every folder of examples.
+ALL =
+
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
@@ -109,7 +115,7 @@ ARM64 = ./internal/host/...
 # Flags for make verdicts, such as VERDICTS='-run TierB -programs 7,20..29 -show'.
 VERDICTS =
 
-.PHONY: arm64 arm64-vet verdicts changed bin/zoobreak last-release dist java example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: arm64 arm64-vet verdicts changed bin/zoobreak last-release dist java java-library examples-tier-b examples-maven example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -153,7 +159,8 @@ help:
 	@echo '  make installing          test go install and go get -tool, from a local git URL and a file-based module proxy'
 	@echo '  make tier-c              check that WebAssembly guests under wazero are deterministic'
 	@echo 'Other software:'
-	@echo '  make example-plans       replay the committed plans of real processes from a new clone (PLANS=-help)'
+	@echo '  make examples ALL=1      also test the examples that CI leaves out, and that have no plans of real processes'
+	@echo '  make example-plans       replay the committed plans of real processes from a new clone (PLANS=-help); ALL=1 adds those that need Maven'
 	@echo '  make etcd-bugs           replay the historical bugs of etcd on their affected and fixed releases'
 	@echo '  make field               hunt the reported bugs of the libraries in examples/field (FIELD="-cases confd -seeds 50")'
 	@echo '  make libraries           hunt the examples of kazoo and Curator (HUNT="--seeds 1..5"); needs both, and a JDK'
@@ -211,13 +218,29 @@ bin/lint:
 
 examples: bin/lint
 	$(QUICK) $(COUNT_SKIPS) sh -c 'for module in $(EXAMPLES); do (cd examples/$$module && ../../bin/lint ./... && go test -json -short ./...) || exit 1; done'
+ifdef ALL
+	$(MAKE) examples-tier-b examples-maven etcd grpc field other-languages
+endif
+
+# The tests of field/blind fail by the bugs that they find, so they are only linted.
+examples-tier-b: bin/lint bin/zoobreak
+	$(QUICK) sh -ec 'for module in $(TIER_B_EXAMPLES); do (cd examples/$$module && tier_b=$$(../../bin/zoobreak env) && eval "$$tier_b" && ../../bin/lint ./... && go test -count=1 -timeout=60m ./...) || exit 1; done'
+	cd examples/field/blind && tier_b=$$(../../../bin/zoobreak env) && eval "$$tier_b" && ../../../bin/lint ./...
+
+# The two flaky tests of Curator pass in its next release.
+examples-maven: java-library
+	scripts/java-builds.sh spring
+	mvn -B -f examples/tests/existing test -Dcurator.version=5.6.0 -Dzoobreak.seeds=2 '-Dtest=SelectorTest#testLostRestart,MutexTest#testReentrantSingleLock'
+
+java-library:
+	mvn -B -q -f cmd/zoobreak/packages/java install -DskipTests
 
 # The checks run in tier B too, so that etcd is compiled once.
 etcd: bin/lint bin/zoobreak
 	$(QUICK) $(COUNT_SKIPS) sh -c 'cd examples/etcd && tier_b=$$(../../bin/zoobreak env) && eval "$$tier_b" && ../../bin/lint ./... && go test -json -count=1 ./...'
 
-example-plans: bin/zoobreak
-	go run ./internal/repo/exampleplans $(PLANS)
+example-plans: bin/zoobreak $(if $(ALL),java-library)
+	go run ./internal/repo/exampleplans $(if $(ALL),-maven) $(PLANS)
 
 etcd-bugs:
 	examples/etcd/releases/replay.sh
@@ -237,8 +260,7 @@ python-checks:
 	scripts/python-checks.sh
 
 # It takes the oldest and the newest tools that the docs name from conda-forge, so CI leaves it out.
-real-builds:
-	mvn -B -q -f cmd/zoobreak/packages/java install -DskipTests
+real-builds: java-library
 	scripts/java-builds.sh
 	scripts/python-versions.sh
 

@@ -15,15 +15,16 @@ func main() {
 	binary := flag.String("binary", "bin/zoobreak", "the `file` of zoobreak")
 	releases := flag.String("releases", "/opt/examples", "the `folder` of the releases that Debian lacks, such as postgresql-12.3")
 	only := flag.String("run", "", "replay only the plans whose path matches this `regexp`")
+	withMaven := flag.Bool("maven", false, "also replay the plans of Maven projects, which need the installed Java library")
 	flag.Parse()
-	if err := run(*binary, *releases, *only); err != nil {
+	if err := run(*binary, *releases, *only, *withMaven); err != nil {
 		fmt.Fprintln(os.Stderr, "exampleplans:", err)
 		os.Exit(1)
 	}
 }
 
 // run must be called in the root of the repository.
-func run(binary, releases, only string) error {
+func run(binary, releases, only string, withMaven bool) error {
 	selected, badPattern := regexp.Compile(only)
 	binary, badBinary := filepath.Abs(binary)
 	releases, badReleases := filepath.Abs(releases)
@@ -40,7 +41,7 @@ func run(binary, releases, only string) error {
 	}
 	r := replayer{
 		binary: binary, releases: releases, examples: filepath.Join(temp, "clone", "examples"), home: filepath.Join(temp, "home"),
-		built: map[string]bool{},
+		withMaven: withMaven, built: map[string]bool{},
 	}
 	if err := os.Mkdir(r.home, 0o777); err != nil {
 		return err

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"path/filepath"
 	"testing"
 
@@ -21,6 +22,11 @@ func TestEachPlanHasItsSignatureAndARow(t *testing.T) {
 		if filepath.Ext(e.program) == ".yaml" {
 			assert.FileExists(t, filepath.Join(dir, e.dir, e.program))
 		}
+		for _, r := range e.edits {
+			text, err := os.ReadFile(filepath.Join(dir, e.dir, e.editedFile()))
+			require.NoError(t, err)
+			assert.Contains(t, string(text), r.old, p.file)
+		}
 	}
 	for _, e := range examples {
 		assert.True(t, used[e.dir+"/"+e.plans], "no plan uses the row of %s/%s", e.dir, e.plans)
@@ -32,4 +38,14 @@ func TestAnotherFailureIsNoReproduction(t *testing.T) {
 	assert.NoError(t, shows(run, "a"))
 	assert.EqualError(t, shows(run, "b"), `it shows ["a"], and not "b"`)
 	assert.Error(t, shows(nil, "a"))
+}
+
+func TestABrokenBuildIsNoReproduction(t *testing.T) {
+	const signature = "always: noOrderIsPlacedTwice"
+	failure := []byte("java.lang.AssertionError: Invariant broken, rule always [bug]: ...")
+	assert.True(t, mavenShows(failure, false, signature, false))
+	assert.False(t, mavenShows(failure, false, "eventually: done", false), "another rule")
+	assert.False(t, mavenShows([]byte("COMPILATION ERROR"), false, signature, false))
+	assert.True(t, mavenShows([]byte("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), true, signature, true))
+	assert.False(t, mavenShows([]byte("Tests run: 1, Failures: 0, Errors: 0, Skipped: 1"), true, signature, true), "a skipped test")
 }

@@ -16,6 +16,7 @@ import (
 type replayer struct {
 	binary, releases string
 	examples, home   string
+	withMaven        bool
 	built            map[string]bool // by example.dir
 }
 
@@ -35,8 +36,8 @@ func (r replayer) missing(e example) (all []string) {
 	if e.npm && !exists(filepath.Join("examples", e.dir, "node_modules")) {
 		all = append(all, "npm install in examples/"+e.dir)
 	}
-	if e.maven {
-		all = append(all, "the command in examples/"+e.dir+"/README.md")
+	if e.maven != "" && !r.withMaven {
+		all = append(all, "make example-plans ALL=1")
 	}
 	if folder := filepath.Join(r.releases, e.release); e.release != "" && !exists(folder) {
 		all = append(all, folder)
@@ -74,7 +75,7 @@ func (r replayer) prepare(e example) error {
 	return nil
 }
 
-// edit changes a scenario file in place, because its name is that of the scenario.
+// edit changes a file in place, because its name is that of the scenario or the class.
 func edit(file string, edits []replace) (undo func() error, err error) {
 	original, err := os.ReadFile(file)
 	if err != nil {
@@ -96,13 +97,16 @@ func (r replayer) replay(p plan, e example) error {
 		return err
 	}
 	if e.edits != nil {
-		undo, err := edit(filepath.Join(r.examples, e.dir, e.program), e.edits)
+		undo, err := edit(filepath.Join(r.examples, e.dir, e.editedFile()), e.edits)
 		if err != nil {
 			return err
 		}
 		defer undo()
 	}
 	file := filepath.Join(r.examples, p.file)
+	if e.maven != "" {
+		return r.replayInMaven(p, e)
+	}
 	if e.prints != "" {
 		out, _ := r.command(e, r.binary, "run", e.program, "--plan", file, "--output").CombinedOutput()
 		if !bytes.Contains(out, []byte(e.prints)) {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"path"
 	"strings"
 )
@@ -15,16 +16,23 @@ type example struct {
 
 	debian  string // the packages that it needs
 	npm     bool   // it needs npm install in dir
-	maven   bool   // only its JUnit test can run it
 	release string // the folder of a release that Debian lacks; its bin comes first in PATH
 
-	build string    // a script to run first
-	edits []replace // of the scenario file, as the example's README describes them
+	// maven has the arguments of mvn, for a plan that only its JUnit test can run. RELEASE stands for the folder of the release.
+	maven   string
+	expects bool // that test expects the finding, and so passes if the plan shows it
+
+	build  string    // a script to run first
+	edits  []replace // as the example's README describes them
+	edited string    // the file that they change, if it is not the program
 	// prints is set for a plan that passes, and so has no signature. Its output shows the defect.
 	prints string
 }
 
 type replace struct{ old, new string }
+
+// editedFile is relative to dir.
+func (e example) editedFile() string { return cmp.Or(e.edited, e.program) }
 
 const (
 	curator   = "libcurator-recipes-java libslf4j-java openjdk-17-jdk-headless"
@@ -38,6 +46,10 @@ const (
 	rabbitmq  = "rabbitmq-server python3-pika"
 	redis     = "redis-server"
 	redisPy   = redis + " python3-redis"
+
+	bookkeeperControl = "test -Dtest=BookKeeperTest#syncsTheJournal"
+	bookkeeperSources = "src/test/java/bookkeepertest/"
+	helixOnJava8      = "test -Dtest=HelixTest#disablesParticipants -Djvm=RELEASE/bin/java"
 
 	pgHBA = "          pg_hba: [host all all all trust, host replication all all trust]\n"
 )
@@ -109,10 +121,24 @@ var examples = []example{
 	named("field/blind/shell/mosquitto", example{debian: mosquitto}),
 	named("field/blind/shell/redis-aof", example{debian: redis}),
 
-	{dir: "bookkeeper", plans: "findings/*.json", maven: true},
-	{dir: "bookkeeper", plans: "zoobreak-plans/*/*/*.json", maven: true},
-	{dir: "helix", plans: "findings/*.json", maven: true},
-	{dir: "kafka", plans: "findings/*.json", maven: true},
+	{
+		dir: "bookkeeper", plans: "findings/short-ledger.json", maven: bookkeeperControl,
+		edited: bookkeeperSources + "BookKeeperTest.java",
+		edits:  []replace{{`@Accept(value = "assert-always: a closed handle`, `// @Accept(value = "assert-always: a closed handle`}},
+	},
+	{
+		dir: "bookkeeper", plans: "findings/failed-start.json", maven: bookkeeperControl,
+		edited: "bookkeeper.yaml", edits: []replace{{"bookkeepertest.Bookie ", "org.apache.bookkeeper.server.Main "}},
+	},
+	{
+		dir: "bookkeeper", plans: "findings/stale-bookies.json", maven: bookkeeperControl,
+		edited: bookkeeperSources + "Writer.java", edits: []replace{{"MOST_ERRORS = 20", "MOST_ERRORS = 1000"}},
+	},
+	{dir: "bookkeeper", plans: "findings/lost-callback.json", maven: "test -Dtest=LongIdsTest", expects: true},
+	{dir: "bookkeeper", plans: "zoobreak-plans/*/*/*.json", maven: "test -Dtest=BookKeeperTest#acknowledgesBeforeTheSync", expects: true},
+	{dir: "helix", plans: "findings/helix-394.json", maven: helixOnJava8 + " -Dhelix.version=0.9.0", release: "openjdk-8"},
+	{dir: "helix", plans: "findings/helix-641.json", maven: helixOnJava8 + " -Dhelix.version=0.9.1", release: "openjdk-8"},
+	{dir: "kafka", plans: "findings/*.json", maven: "test -Dtest=KafkaTest#syncsEachRecord"},
 
 	{dir: "kazoo", plans: "plans/double_create.json", program: "semaphore.yaml", debian: kazoo},
 	{dir: "kazoo", plans: "plans/rwlock.json", program: "python3 rwlock.py", debian: kazoo},
@@ -120,7 +146,9 @@ var examples = []example{
 
 	named("proper-lockfile/lockfile", example{npm: true}),
 
-	{dir: "reported", plans: "*/zoobreak-plans/*/*/*.json", maven: true},
+	{dir: "reported/bookkeeper", plans: "zoobreak-plans/*/*/*.json", maven: "test"},
+	{dir: "reported/dubbo", plans: "zoobreak-plans/*/*/*.json", maven: "test"},
+	{dir: "reported/pulsar", plans: "zoobreak-plans/*/*/*.json", maven: "test"},
 }
 
 // named is for a plan NAME.plan.json beside its NAME.yaml.
