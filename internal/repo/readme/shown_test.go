@@ -18,6 +18,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 	"README.md": {
 		{"go run ./cmd/zoobreak hunt naive", "TestTheFirstCommandOfTheREADME"}, {"make test", "TestCIRunsTheTestCommandOfTheREADME"},
 		{"go mod", "TestAddingZoobreakFromAClone"}, {"go test", "TestGoTestOfALock"},
+		{"pip install ./", "TestPytestRunsTheREADME"}, {"pytest", "TestPytestRunsTheREADME"},
 		{"go install", "TestAddingZoobreakFromAClone"}, {"zoobreak run", "TestTheClusterOfTheREADME"}, {"zoobreak hunt", "TestTheClusterOfTheREADME"},
 	},
 	"docs/apache.md":    {{"zoobreak hunt", "TestTheCommandsOfTheApachePage"}, {"zoobreak replay", "TestTheCommandsOfTheApachePage"}},
