@@ -53,11 +53,11 @@ var runBy = map[string][]struct{ prefix, test string }{
 	"docs/findings.md": {
 		{"zoobreak replay", "TestTheReplaysOfTheFindingsPage"}, {"cd examples/etcd", "TestTheEtcdBugOfTheFindingsPage"}, {"cd examples", "TestTheReplaysOfTheFindingsPage"},
 	},
-	"docs/go-determinism.md": {{"zoobreak test", "TestAddingZoobreakFromAClone"}},
-	"docs/plans.md":          {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}},
-	"docs/real-replay.md":    {{"zoobreak", "TestTheCommandsOfTheRealReplayPage"}, {"pytest", "TestTheCommandsOfTheRealReplayPage"}},
-	"docs/reports.md":        {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}, {"tshark", "TestTheClusterOfTheREADME"}},
-	"docs/reference/transactions.md":   {{"zoobreak hunt", "TestTheExampleOfTheTransactionsPage"}},
+	"docs/go-determinism.md":         {{"zoobreak test", "TestAddingZoobreakFromAClone"}},
+	"docs/plans.md":                  {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}},
+	"docs/real-replay.md":            {{"zoobreak", "TestTheCommandsOfTheRealReplayPage"}, {"pytest", "TestTheCommandsOfTheRealReplayPage"}},
+	"docs/reports.md":                {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}, {"tshark", "TestTheClusterOfTheREADME"}},
+	"docs/reference/transactions.md": {{"zoobreak hunt", "TestTheExampleOfTheTransactionsPage"}},
 	"examples/clusters/README.md": {
 		{"zoobreak", "TestTheCommandsOfTheClustersPage"}, {"LINEARIZABLE=1 zoobreak hunt", "TestTheCommandsOfTheClustersPage"},
 	},
