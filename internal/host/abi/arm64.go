@@ -60,13 +60,15 @@ const StartsUnderPtrace = true
 // which are those of Armv8.2. So libraries choose the same code on all current processors, and none that reads the processor's
 // model, or keeps state which a snapshot or a parked thread would lose: SVE, SME, pointer authentication and memory tags.
 func ShownFeatures(kind, value uint64) uint64 {
-	const hwcap, hwcap2, hwcap3, hwcap4 = 16, 26, 29, 30
+	const hwcap, hwcap2, hwcap3, hwcap4, signalStack = 16, 26, 29, 30, 51
 	const armv82 = 0x1197fb
 	switch kind {
 	case hwcap:
 		return value & armv82
 	case hwcap2, hwcap3, hwcap4:
 		return 0
+	case signalStack: // it grows with SVE, and the loader reads it before its first call
+		return MinSignalStack
 	}
 	return value
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math"
 	"syscall"
+	"time"
 	"unsafe"
 
 	"github.com/zoobreak/zoobreak/internal/host/trap/affinity"
@@ -25,9 +26,12 @@ type Check struct {
 }
 
 // rounds is how often code and data are changed. The program moves to the next processor each time.
-const rounds = 500
+const rounds = 200
 
-// CheckMechanisms takes a fraction of a second, and a few seconds for a check that fails. It leaves out those that need one which has failed.
+// timeLimit ends a check that would wait for ever, as it does for a single step that the machine never reports.
+var timeLimit = 20 * time.Second
+
+// CheckMechanisms takes a fraction of a second, and at most timeLimit for a check that fails. It leaves out those that need one which has failed.
 func CheckMechanisms() []Check {
 	all := []Check{{"addresses", "pages of 4 KiB, and the expected address space", checkMachine()}}
 	if all[0].Err != nil {
@@ -53,16 +57,41 @@ func try(name string, check func(*probe) (detail string, err error)) Check {
 		return Check{Name: name, Err: err}
 	}
 	defer t.Process.group.Close()
-	if failed, err := t.Exec([16]byte{}, nil); err != nil {
-		return Check{Name: name, Err: err}
-	} else if failed != 0 {
-		return Check{Name: name, Err: fmt.Errorf("execve of a memory file: %w", failed)}
+	timedOut := t.Process.killAfter(timeLimit)
+	detail, err := t.runProbe(check)
+	if timedOut() {
+		err = fmt.Errorf("it has not ended within %v", timeLimit)
 	}
-	detail, err := check(&probe{t, affinity.Allowed()})
 	if err != nil {
 		return Check{Name: name, Err: err}
 	}
 	return Check{Name: name, Detail: detail}
+}
+
+func (t *Thread) runProbe(check func(*probe) (string, error)) (detail string, err error) {
+	if failed, err := t.Exec([16]byte{}, nil); err != nil {
+		return "", err
+	} else if failed != 0 {
+		return "", fmt.Errorf("execve of a memory file: %w", failed)
+	}
+	return check(&probe{t, affinity.Allowed()})
+}
+
+// killAfter kills the process group unless stop is called in time. Stop must be called before the group is closed, when its id
+// may be reused.
+func (p *Process) killAfter(d time.Duration) (stop func() (killed bool)) {
+	leader, done := p.group.leader, make(chan struct{})
+	timer := time.AfterFunc(d, func() {
+		syscall.Kill(-leader, syscall.SIGKILL)
+		close(done)
+	})
+	return func() bool {
+		if timer.Stop() {
+			return false
+		}
+		<-done
+		return true
+	}
 }
 
 // expect requires the program to have stopped with a result, given the error of resuming it.

@@ -4,6 +4,7 @@ package child
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -28,4 +29,19 @@ func TestStaleCodeFailsItsCheck(t *testing.T) {
 	t.Cleanup(func() { arch.ProbeCode.Constant = fresh })
 	arch.ProbeCode.Constant = func(n uint32) []byte { return fresh(min(n, 4)) }
 	assert.EqualError(t, try("code", (*probe).checkCode).Err, "round 5: the program has returned 4 instead of 5")
+}
+
+func TestAStepThatIsNeverReportedEndsItsCheck(t *testing.T) {
+	realproc.Need(t)
+	usual := timeLimit
+	t.Cleanup(func() { timeLimit = usual })
+	timeLimit = time.Second
+	c := try("step", func(p *probe) (string, error) {
+		r, ok := p.attach()
+		require.True(t, ok)
+		defer r.detach()
+		r.awaitStop()
+		return "", nil
+	})
+	assert.EqualError(t, c.Err, "it has not ended within 1s")
 }

@@ -9,7 +9,8 @@
 //   - The clock page (clock.go) is memory shared with the program. The functions of the vDSO are redirected to read it, and so
 //     are the processor's counter and random numbers (processor.go). It also has code that a thread is led through (interject.go).
 //   - A tracer (tracer.go) is attached with ptrace within one call of this package, never longer: to park a thread that spins
-//     (spin.go), to correct what a signal handler gets (signal.go), and in a container to fix a new program's addresses (layout.go).
+//     (spin.go), to correct what a signal handler gets (signal.go), in a container to fix a new program's addresses (layout.go),
+//     and on arm64 to hide features of the processor from each new program.
 //   - The inbox (inbox.go) lets this process wait for a trap with one system call. It takes over SIGSTKFLT for its timeout.
 //   - The lifeline (launch.go) is a pipe whose closing makes the kernel kill the program's process group, however this process ends.
 //

@@ -11,8 +11,8 @@ import (
 	"syscall"
 )
 
-const emulationAdvice = "an emulator of amd64, as in Docker on Apple silicon, or a sandbox such as gVisor can cause that; " +
-	"use an amd64 machine, or a virtual machine with its own amd64 kernel"
+const emulationAdvice = "an emulator, as for an amd64 image in Docker on Apple silicon, or a sandbox such as gVisor can cause that; " +
+	"use a container or a virtual machine for the machine's own processor"
 
 // kernelRelease returns what uname -r prints, or "".
 func kernelRelease() string {

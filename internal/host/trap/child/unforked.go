@@ -146,7 +146,8 @@ func (c *sharedContent) add(address uint64, page []byte) {
 	last.bytes = append(last.bytes, page...)
 }
 
-// reset undoes what the previous copy has stored.
+// reset undoes what the previous copy has stored. The memory may have generated code, so this must come before the fork: the
+// pages are then new, and the kernel cleans the instruction cache when the copy first maps each for execution.
 func (c *sharedContent) reset() error {
 	c.through.call(syscall.SYS_MADVISE, c.From, c.size(), syscall.MADV_REMOVE)
 	for _, run := range c.runs {

@@ -133,7 +133,8 @@ func (m *memory) save(x *snapshot, private bool) *savedFile {
 	return f
 }
 
-// resetFiles punches holes where truncating would seem natural, because that spares private mappings.
+// resetFiles punches holes where truncating would seem natural, because that spares private mappings. Writing alone
+// would not do: only new pages make the kernel clean the instruction cache for code that is mapped from them.
 func (x *snapshot) resetFiles() error {
 	const keepSize, punchHole = 1, 2
 	for _, f := range x.files {

@@ -4,12 +4,15 @@
 #include <sys/prctl.h>
 
 #ifdef __aarch64__
+#include <unistd.h>
+
 static void print_processor(void) {
 	const unsigned long hidden = HWCAP_CPUID | HWCAP_EVTSTRM | HWCAP_SVE | HWCAP_PACA | HWCAP_PACG;
 	register unsigned long signing asm("x17") = 0x400000, modifier asm("x16") = 1;
 	asm volatile("hint 8" : "+r"(signing) : "r"(modifier)); // PACIA1716
 	unsigned long pointer = signing;
 	printf("simd %d hidden %lx %lx signed %lx ", (getauxval(AT_HWCAP) & HWCAP_ASIMD) != 0, getauxval(AT_HWCAP) & hidden, getauxval(AT_HWCAP2), pointer);
+	printf("loader %ld ", sysconf(_SC_MINSIGSTKSZ));
 }
 #else
 #include <cpuid.h>

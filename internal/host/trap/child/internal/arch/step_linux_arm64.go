@@ -123,9 +123,12 @@ func (s *Stepper) OnlyAddsTo(counters []uint64, steps int) bool {
 	return !s.Stuck
 }
 
-// State returns the registers without the copies of counters.
+// State returns the registers without the copies of counters. Of the processor's state it keeps the condition flags: the kernel
+// changes others, such as SSBS, whenever it switches threads.
 func (s *Stepper) State() Registers {
+	const conditionFlags = 0xf << 28
 	r := s.Now
+	r.Pstate &= conditionFlags
 	for i := range r.Regs {
 		if s.own.copies[i] != 0 {
 			r.Regs[i] = 0

@@ -123,3 +123,12 @@ func TestWhichAccessesAreExclusive(t *testing.T) {
 		assert.Equal(t, c.exclusive, c.in.isExclusive(), c.text)
 	}
 }
+
+func TestAStateHasNeitherCopiesNorTheKernelsFlags(t *testing.T) {
+	const zero, speculativeStoreBypass = 1 << 30, 1 << 12
+	a, b := counting(), counting()
+	a.Now.Pstate, b.Now.Pstate, b.Now.Regs[2] = zero, zero|speculativeStoreBypass, 77
+	assert.Equal(t, a.State(), b.State())
+	b.Now.Pstate = 0
+	assert.NotEqual(t, a.State(), b.State())
+}

@@ -1,4 +1,4 @@
-// Package symbols finds the functions of an x86-64 ELF file, by name or by address. A Go program has a table of them even
+// Package symbols finds the functions of an ELF file, by name or by address. A Go program has a table of them even
 // when it is stripped.
 //
 // Owns: where each Go release and linker puts that table.
