@@ -35,6 +35,9 @@ var nativeFlags = portableFlags
 // SemaphoreTimes is the part of struct semid_ds that has the times, in seconds.
 type SemaphoreTimes struct{ Operated, _, Changed, _ int64 }
 
+// FreesLazily says that madvise takes MADV_FREE. Stored plans have it.
+const FreesLazily = true
+
 // MinSignalStack has room for the registers of AVX-512. A program must ask before it may use those of AMX.
 const MinSignalStack = 4096
 

@@ -50,6 +50,10 @@ var nativeFlags = movedFlags{0x10000, 0x20000, 0x4000, 0x8000}
 // SemaphoreTimes is the part of struct semid_ds that has the times, in seconds.
 type SemaphoreTimes struct{ Operated, Changed int64 }
 
+// FreesLazily is false, as in a kernel without MADV_FREE. Old kernels of arm64 lost such pages in a fork, so programs such as Redis
+// test that advice with /proc/self/smaps, which a simulated host lacks, and refuse to start if they cannot.
+const FreesLazily = false
+
 // MinSignalStack has room for the longest registers of SVE.
 const MinSignalStack = 12288
 

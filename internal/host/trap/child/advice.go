@@ -2,7 +2,11 @@
 
 package child
 
-import "syscall"
+import (
+	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/host/abi"
+)
 
 // Advice of madvise that package syscall lacks.
 const (
@@ -18,7 +22,7 @@ const (
 
 // nativeAdvice concerns only the caller's own mappings. MADV_REMOVE needs a writable file, which no real file is.
 var nativeAdvice = []uint32{
-	syscall.MADV_DONTNEED, madvFree, madvDontNeedLocked, syscall.MADV_REMOVE,
+	syscall.MADV_DONTNEED, madvDontNeedLocked, syscall.MADV_REMOVE,
 	syscall.MADV_NORMAL, syscall.MADV_RANDOM, syscall.MADV_SEQUENTIAL, syscall.MADV_WILLNEED, madvPopulateRead, madvPopulateWrite,
 	syscall.MADV_DONTFORK, syscall.MADV_DOFORK, madvWipeOnFork, madvKeepOnFork, madvDontDump, madvDoDump,
 	syscall.MADV_HUGEPAGE, syscall.MADV_NOHUGEPAGE, madvGuardInstall, madvGuardRemove,
@@ -33,6 +37,9 @@ var ignoredAdvice = []uint32{syscall.MADV_MERGEABLE, syscall.MADV_UNMERGEABLE, m
 func filterAdvice() (p program) {
 	for _, advice := range nativeAdvice {
 		p = append(p, when(arg(2), jumpEqual, advice, returns(allow))...)
+	}
+	if abi.FreesLazily {
+		p = append(p, when(arg(2), jumpEqual, madvFree, returns(allow))...)
 	}
 	for _, advice := range ignoredAdvice {
 		p = append(p, when(arg(2), jumpEqual, advice, returns(succeed))...)
