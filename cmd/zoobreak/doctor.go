@@ -29,6 +29,7 @@ Real processes run both afresh and from snapshots. On the stock Go runtime, diff
 	}
 	c.Flags().BoolVar(&f.race, "race", false, "also compare with a race-detector build; needs the source and a C compiler")
 	c.Flags().StringArrayVar(&f.against, "against", nil, "also compare with this `command`, such as another build or \"qemu-aarch64 FILE\"; repeatable")
+	c.Flags().BoolVar(&f.host, "host", false, "only test what real processes need of this machine, and describe it for a bug report")
 	addTier(c)
 	c.Flags().StringVar(&f.seeds, "seeds", "1..100", "the `seeds` to run: FIRST..LAST, or one branching seed such as 42@1500:7")
 	return c
@@ -36,9 +37,9 @@ Real processes run both afresh and from snapshots. On the stock Go runtime, diff
 
 // doctorFlags are the command's flags as given.
 type doctorFlags struct {
-	seeds   string
-	race    bool
-	against []string
+	seeds      string
+	race, host bool
+	against    []string
 }
 
 // doctorLine is the JSON line of a scenario.
@@ -59,6 +60,9 @@ type doctorLine struct {
 const planRuns = 10
 
 func doctor(c *cobra.Command, args []string, f doctorFlags) error {
+	if f.host {
+		return doctorHost(c, args)
+	}
 	seeds, err := parseSeeds(f.seeds)
 	if err != nil {
 		return err

@@ -61,7 +61,7 @@ func byImportance(read []recorded.Input) (all []summedFile) {
 
 // Compare reads the files of a replay.
 func (s *Sums) Compare(read []recorded.Input) Difference {
-	d := Difference{SavedProcessor: s.Processor, Processor: processor()}
+	d := Difference{SavedProcessor: s.Processor, Processor: Processor()}
 	saved := map[nameHash][]fingerprint{} // roles in different folders may each have a file of one name
 	for _, f := range s.fingerprints() {
 		saved[f.name()] = append(saved[f.name()], f)

@@ -33,7 +33,7 @@ func TestBothFormsNameWhatChanged(t *testing.T) {
 func TestEqualFilesAreNotBlamed(t *testing.T) {
 	read := []recorded.Input{input(t, "main.py", "of one role"), input(t, "main.py", "of another")}
 	saved := Sum(read).Pack()
-	assert.Equal(t, Difference{SavedProcessor: processor(), Processor: processor()}, saved.Compare(read))
+	assert.Equal(t, Difference{SavedProcessor: Processor(), Processor: Processor()}, saved.Compare(read))
 	saved.Processor = "another"
 	assert.Regexp(t, `^the processor was "another" and is "[^;]*"$`, saved.Compare(read).String())
 }

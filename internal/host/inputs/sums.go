@@ -35,7 +35,7 @@ func Sum(read []recorded.Input) *Sums {
 	if len(read) == 0 {
 		return nil
 	}
-	s := &Sums{Processor: processor()}
+	s := &Sums{Processor: Processor()}
 	for _, in := range read {
 		sum, _ := sumInput(in)
 		s.Files = append(s.Files, File{in.Name, sum})
@@ -64,8 +64,8 @@ func sumFile(path string) (sum string, size int64) {
 	return fmt.Sprintf("%08x", h.Sum32()), size
 }
 
-// processor returns the model, and a sum of its features: virtual machines of one model differ in those.
-func processor() string {
+// Processor returns the model, and a sum of its features: virtual machines of one model differ in those.
+func Processor() string {
 	text, _ := os.ReadFile("/proc/cpuinfo") // without it, all processors are alike
 	first, _, _ := strings.Cut(string(text), "\n\n")
 	fields := map[string]string{}

@@ -282,6 +282,7 @@ var simulationArrows = []Arrow{
 	{"internal/host/guestfs", to("internal/host/abi"), "translates flags and structures"},
 	{"internal/host/container", to("internal/host/abi"), "runs only programs of this architecture"},
 	{"internal/host/callsites/golang", to("internal/host/abi"), "reads only programs of this architecture"},
+	{"cmd/zoobreak", to("internal/host/inputs"), "names the processor for a bug report"},
 	{"internal/host/inputs", to("internal/host/abi"), "names the real processor"},
 	{"internal/host/machine/memfile", to("internal/host/abi"), "makes memory files"},
 	{"internal/histories/properties/external", to("internal/host/abi"), "watches the calls of a checker"},
