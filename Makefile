@@ -110,7 +110,7 @@ ALL =
 PLANS =
 
 # The packages and flags that make arm64 tests with, such as ARM64='./internal/host/trap -run Threads'.
-ARM64 = ./internal/host/...
+ARM64 = ./internal/host/... ./internal/repo/pins
 
 # Flags for make verdicts, such as VERDICTS='-run TierB -programs 7,20..29 -show'.
 VERDICTS =
@@ -146,7 +146,7 @@ help:
 	@echo '  make last-release        compare the verdicts and the CPU time of correct tests with $(LAST_RELEASE); needs kazoo, Curator and Redis'
 	@echo '  make real-builds         test both libraries with Java 8 to 25, JUnit 5 and 6, Maven, Gradle, Kotlin, Spring, and Python 3.9 and 3.15'
 	@echo '  make newest              run failing and passing projects with the newest releases of all tools (NEWEST=go runs one part)'
-	@echo '  make arm64               test internal/host in an emulated arm64 machine; needs Debian, qemu-system-arm and cpio'
+	@echo '  make arm64               test internal/host and the pins in an emulated arm64 machine; needs Debian, qemu-system-arm and cpio'
 	@echo '  make race-long           run all tests of the packages that use goroutines with the race detector'
 	@echo '  make fuzz                compare the checkers with a brute-force search; fuzz lost replies and crash recovery'
 	@echo '  make mutants             mutate the checkers and list the mutants that no test kills (MUTANTS=-help)'

@@ -1,4 +1,4 @@
-//go:build linux && amd64
+//go:build linux && (amd64 || arm64)
 
 package pins
 
@@ -19,6 +19,9 @@ import (
 // TestEachRuleIsGuarded turns off one rule at a time, and expects its pin to notice. Otherwise the former behavior could be
 // deleted or broken while all pins pass. For a rule without a row it searches the pins, and prints the row.
 func TestEachRuleIsGuarded(t *testing.T) {
+	if pinsDir != pinned {
+		t.Skip("the guards are pins of amd64")
+	}
 	dir, pins, guards := buildPrograms(t), readPins(t), readGuards(t)
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[engine.Rules]()) {
 		if isChoice := len(field.Index) > 1; isChoice || field.Type.Kind() != reflect.Bool {

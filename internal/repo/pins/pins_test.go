@@ -1,4 +1,4 @@
-//go:build linux && amd64
+//go:build linux && (amd64 || arm64)
 
 package pins
 
@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -17,11 +18,15 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
 const pinned = "../compat/testdata/pinned"
+
+// pinsDir has the pins of this architecture. Those of amd64 lie beside the programs.
+var pinsDir = strings.TrimSuffix(pinned+"-"+engine.ThisArchitecture, "-")
 
 // pin is a line of a file in that directory: a plan, and what a released build made of it.
 type pin struct {
@@ -67,7 +72,7 @@ func TestPinsKeepTheirResults(t *testing.T) {
 }
 
 func readPins(t *testing.T) (all []pin) {
-	files, err := filepath.Glob(filepath.Join(pinned, "*.jsonl"))
+	files, err := filepath.Glob(filepath.Join(pinsDir, "*.jsonl"))
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 	for _, file := range files {

@@ -1,4 +1,4 @@
-//go:build linux && amd64
+//go:build linux && (amd64 || arm64)
 
 package pins
 
@@ -102,7 +102,7 @@ func (p pin) save(t *testing.T, dir string) string {
 	line, err := json.Marshal(p)
 	require.NoError(t, err)
 	name := fmt.Sprintf("engine%d.jsonl", p.plan(t).Engine)
-	return fmt.Sprintf("%s:%d", name, appendLine(t, filepath.Join(pinned, name), string(line)))
+	return fmt.Sprintf("%s:%d", name, appendLine(t, filepath.Join(pinsDir, name), string(line)))
 }
 
 // appendLine returns the number of a line in a file, and appends it if it is new.

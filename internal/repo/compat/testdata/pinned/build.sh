@@ -6,10 +6,11 @@ for program in calls checkout endings notes odd rules store steps web; do
 done
 cp rules python3 # only its name matters
 pwd >sealed.conf && sha256sum sealed.conf >sealed.sum
+architecture=$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')
 for program in steps rules; do
 	tar -cf layer.tar --owner=0 --group=0 --mode=755 --mtime=@0 $program
 	cat >config.json <<END
-{"os": "linux", "architecture": "amd64", "config": {"Entrypoint": ["/$program"]},
+{"os": "linux", "architecture": "$architecture", "config": {"Entrypoint": ["/$program"]},
  "rootfs": {"type": "layers", "diff_ids": ["sha256:$(sha256sum layer.tar | cut -d ' ' -f 1)"]}}
 END
 	echo '[{"Config": "config.json", "Layers": ["layer.tar"]}]' >manifest.json

@@ -22,7 +22,7 @@ static void show_clock(void) { SYS(clock_gettime, 1, words), show("nanoseconds",
 
 static void clocks(void) {
 	show_clock();
-	for (int i = 0; i < 10; i++) __asm__ volatile("rdtsc\n shl $32, %%rdx\n or %%rdx, %%rax" ::: "rax", "rdx");
+	for (int i = 0; i < 10; i++) READ_COUNTER();
 	show_clock();
 }
 
