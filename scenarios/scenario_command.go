@@ -11,7 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 )
 
-// Command is a program that runs as a real process, on linux/amd64. It needs no tier B. It declares what it does by printing
+// Command is a program that runs as a real process, on linux/amd64 or linux/arm64. It needs no tier B. It declares what it does by printing
 // lines that begin with "zoobreak: ". See docs/programs.md.
 //
 // Its environment has ZOOBREAK_ROLE, ZOOBREAK_INSTANCE (from 1) and ZOOBREAK_HOST (its address); ZOOBREAK_DIR if it has

@@ -84,7 +84,7 @@ func drawApacheSettings(_ *Scenario, key rng.Key, p *Plan) {
 }
 
 // OnApache replaces the built-in servers of the scenario by unmodified ones of Apache ZooKeeper, which run as real processes
-// on linux/amd64. They are Debian's, or those in the directory that the variable ZOOBREAK_ZOOKEEPER_HOME names. A seed draws the
+// on Linux. They are Debian's, or those in the directory that the variable ZOOBREAK_ZOOKEEPER_HOME names. A seed draws the
 // same plan as before, without the faults and settings that only the built-in servers have, and with the settings of its root if it gets one. See docs/apache.md.
 //
 // The error says why the scenario cannot run on them, or what to install.
