@@ -22,9 +22,6 @@ import (
 // PlanVersion is the version of the plan format that this code writes.
 const PlanVersion = 1
 
-// thisArchitecture is for the functions in which engine is a number.
-const thisArchitecture = engine.ThisArchitecture
-
 // Plan is one drawn instance of a scenario: everything that a run depends on, as data.
 // Equal plans of an exact scenario run alike, event for event. Plans can be edited.
 type Plan struct {

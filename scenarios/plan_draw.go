@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -54,7 +55,7 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 	}
 	if kind.commands {
 		p.Finish, p.LeanJVM, p.LocalServer = s.finishingRoles(), s.runsJava(), s.losesReplies()
-		p.Architecture = thisArchitecture
+		p.Architecture = abi.InPlans
 		if kind.apache == nil || kind.guestClients { // Apache's servers alone do not need it
 			p.TimeZone = timeZone
 		}

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
@@ -68,6 +68,6 @@ func TestANeighborOfAForeignPlanIsSavedForThisArchitecture(t *testing.T) {
 	f := Found{Scenario: s, Plan: s.Draw(1), Outcome: &outcome.Outcome{Calls: 1}}
 	f.Plan.Architecture = otherArchitecture()
 	r := f.Repro("")
-	require.Equal(t, engine.ThisArchitecture, r.Plan.Architecture)
+	require.Equal(t, abi.InPlans, r.Plan.Architecture)
 	require.Equal(t, r.PlanSum, sumOf(r.Plan))
 }

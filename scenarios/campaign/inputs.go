@@ -2,7 +2,7 @@ package campaign
 
 import (
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/inputs"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -23,7 +23,7 @@ func (f *Found) asSaved(p *scenarios.Plan) *scenarios.Plan {
 	}
 	saved := *p
 	if f.Outcome.Calls > 0 {
-		saved.Architecture = engine.ThisArchitecture
+		saved.Architecture = abi.InPlans
 	}
 	if log := f.Outcome.History; log != nil && log.Checkout != nil {
 		saved.Checkout = log.Checkout

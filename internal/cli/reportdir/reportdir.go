@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/plots"
@@ -76,7 +76,7 @@ func planToSave(o *outcome.Outcome) []byte {
 	if err != nil || o.History == nil || o.History.Checkout == nil {
 		return append(o.Plan, '\n')
 	}
-	p.Checkout, p.Architecture = o.History.Checkout, engine.ThisArchitecture
+	p.Checkout, p.Architecture = o.History.Checkout, abi.InPlans
 	return p.JSON()
 }
 

@@ -35,6 +35,9 @@ var nativeFlags = portableFlags
 // SemaphoreTimes is the part of struct semid_ds that has the times, in seconds.
 type SemaphoreTimes struct{ Operated, _, Changed, _ int64 }
 
+// InPlans is what a plan of real processes records of the architecture: see engine.ArchitectureOf.
+const InPlans = ""
+
 // FreesLazily says that madvise takes MADV_FREE. Stored plans have it.
 const FreesLazily = true
 

@@ -50,6 +50,9 @@ var nativeFlags = movedFlags{0x10000, 0x20000, 0x4000, 0x8000}
 // SemaphoreTimes is the part of struct semid_ds that has the times, in seconds.
 type SemaphoreTimes struct{ Operated, Changed int64 }
 
+// InPlans is what a plan of real processes records of the architecture.
+const InPlans = "arm64"
+
 // FreesLazily is false, as in a kernel without MADV_FREE. Old kernels of arm64 lost such pages in a fork, so programs such as Redis
 // test that advice with /proc/self/smaps, which a simulated host lacks, and refuse to start if they cannot.
 const FreesLazily = false

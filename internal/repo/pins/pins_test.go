@@ -18,7 +18,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
@@ -26,7 +26,7 @@ import (
 const pinned = "../compat/testdata/pinned"
 
 // pinsDir has the pins of this architecture. Those of amd64 lie beside the programs.
-var pinsDir = strings.TrimSuffix(pinned+"-"+engine.ThisArchitecture, "-")
+var pinsDir = strings.TrimSuffix(pinned+"-"+abi.InPlans, "-")
 
 // pin is a line of a file in that directory: a plan, and what a released build made of it.
 type pin struct {

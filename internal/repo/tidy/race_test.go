@@ -49,6 +49,7 @@ var unraced = map[string]string{
 	"internal/traffic/protocol":              "starts no goroutine",
 	"internal/host/trap/budget":              "it starts no goroutine",
 	"internal/host/trap/child":               "its one timer only sends a signal",
+	"internal/host/callsites/hotspot":        "it starts no goroutine",
 	"internal/host/abi":                      "it starts no goroutine",
 	"internal/host/trap/tape":                "it starts no goroutine",
 	"internal/host/view":                     "it starts no goroutine",

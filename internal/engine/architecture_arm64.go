@@ -1,4 +1,0 @@
-package engine
-
-// ThisArchitecture is what a plan of real processes records on this machine.
-const ThisArchitecture = "arm64"
