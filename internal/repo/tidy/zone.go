@@ -43,6 +43,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/host/callsites/remote", "reads the symbols of real files"},
 	{"internal/host/callsites/goroutines", "looks for the user's module"},
 	{"internal/host/callsites/hotspot", "differs between architectures"},
+	{"internal/host/trap/child/internal/rewrite", "differs between architectures"},
 	{"internal/host/abi", "differs between architectures"},
 	{"internal/host/callsites/golang", "reads executables"},
 	{"internal/host/goclient", "runs in a real process, with goroutines that wait for its standard input"},
