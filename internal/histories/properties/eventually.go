@@ -17,6 +17,7 @@ type condition struct {
 	tally    recorded.Property
 	broken   bool
 	since    clock.Instant // when it last came to hold; 0 if it always has
+	brokeAt  clock.Instant // when it last stopped holding
 	relapses int           // how often it stopped holding during the wait
 	ended    bool          // its program has, its function has panicked, or a statement about it was unreadable
 	overdue  bool          // its program has ended, and had made it true too late or never; the finding is complete
@@ -31,8 +32,11 @@ func (c *condition) observe(holds bool, at clock.Instant, w *recorded.Wait) {
 	if holds && c.broken {
 		c.since = at
 	}
-	if !holds && !c.broken && at > w.Since {
-		c.relapses++
+	if !holds && !c.broken {
+		c.brokeAt = at
+		if at > w.Since {
+			c.relapses++
+		}
 	}
 	c.broken = !holds
 }

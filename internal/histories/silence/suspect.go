@@ -33,6 +33,10 @@ func Suspects(log *history.Log) (all []Suspect) {
 			found = append(found, silentCalls(held.Of(x.Before(i)), f)...)
 		case f.Kind == factkind.TurnAwaited:
 			found = append(found, starvedWaiters(held.Of(x.Before(i)), f)...)
+		case f.Kind == factkind.HabitsAwaited:
+			for _, relapse := range properties.Relapses(log, f) {
+				found = append(found, Suspect{Finding: relapse, Kind: recorded.Progress, Innocent: "work that began after the condition had held"})
+			}
 		}
 	}
 	for _, f := range properties.LateWhileHealthy(x) {

@@ -30,7 +30,8 @@ func TestSilencesInGo(t *testing.T) {
 	slowtest.Rebuilds(t)
 	f := inGo("B", allFaults)
 	f.onlyLevel2 = true
-	f.checkVariants(t, []int{102, 103, 117, 121, 125}, 1)
+	const failsInAControlRun, relapsesLate, quitsWhilePeersStay, losesItsLastReply = 7400720, 7400603, 7200418, 7200050
+	f.checkVariants(t, []int{102, 103, 117, 121, 125, failsInAControlRun, relapsesLate, quitsWhilePeersStay, losesItsLastReply}, 1)
 }
 
 // raiseToLevel2 gives a program the work that silences need, and the correct behavior that looks like them.

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -105,4 +106,21 @@ func (c Controls) lacksStopped(e recorded.Entry) bool {
 		return false
 	}
 	return !slices.ContainsFunc(c.AllRunning.Ledger, func(other recorded.Entry) bool { return other.Rule == e.Rule && isOpen(other) })
+}
+
+// quoteOwnFailures warns of a program that has failed only in the control run. No plan replays that run, so it gives no finding.
+func (c Controls) quoteOwnFailures(out *outcome.Outcome) {
+	if c.AllRunning == nil || out.Verdict == outcome.Fail {
+		return
+	}
+	for _, f := range c.AllRunning.Findings() {
+		isOwn := func(e recorded.Entry) bool { return e.Signature == f.Signature && slices.Contains(ofCalls, e.Kind) }
+		if slices.ContainsFunc(c.AllRunning.Ledger, isOwn) {
+			out.Warn(history.Warning{
+				Kind: warnings.FindingUnrepeated, Rule: f.Rule, Subject: f.Signature,
+				Message: "a control run, in which no client was stopped before the others, broke " + f.Rule + ": " + f.Message,
+				Remedy:  "give the test a property, which keeps all clients running, and run more seeds",
+			})
+		}
+	}
 }
