@@ -108,17 +108,17 @@ os.rename("F", "G"), os.unlink("G"), os.rmdir("D"), events()
 pid = child(lambda: (time.sleep(0.01), os.symlink("x", "L")))
 select.select([fd], [], []), libc.inotify_rm_watch(fd, 1), events()`,
 			"EAGAIN -1\n1:100F 1:20F 1:2F 1:8F 1:4F 1:40000100D\n1:40+F 1:80+G 2:800 2:4 2:400 2:8000 1:200G 1:40000200D\n1:100L 1:8000"},
-		{"asynchronous I/O", `
+		{"asynchronous I/O", numbersOf("io_setup", "io_destroy", "io_getevents", "io_submit") + `
 call = lambda n, *args: libc.syscall(n, *(ctypes.c_long(a) if isinstance(a, int) else a for a in args))
 context, f, done = ctypes.c_long(), os.open("f", os.O_RDWR | os.O_CREAT), os.eventfd(0)
-call(206, 8, ctypes.byref(context))
+call(SYS_io_setup, 8, ctypes.byref(context))
 def ask(operation, memory, offset):
     q = ctypes.create_string_buffer(struct.pack("QIIHhIQQqQII", 7, 0, 0, operation, 0, f, len(memory) and ctypes.addressof(memory), len(memory), offset, 0, 1, done))
     event = (ctypes.c_long * 4)()
-    print(call(209, context, 1, (ctypes.c_void_p * 1)(ctypes.addressof(q))), call(208, context, 1, 1, event, 0), event[0], event[2], os.eventfd_read(done))
+    print(call(SYS_io_submit, context, 1, (ctypes.c_void_p * 1)(ctypes.addressof(q))), call(SYS_io_getevents, context, 1, 1, event, 0), event[0], event[2], os.eventfd_read(done))
 into = ctypes.create_string_buffer(9)
 ask(1, ctypes.create_string_buffer(b"abc", 3), 1), ask(2, b"", 0), ask(0, into, 2)
-print(into.value, call(208, context, 1, 1, into, (ctypes.c_long * 2)(0, 1000)), call(207, context), call(207, context))`,
+print(into.value, call(SYS_io_getevents, context, 1, 1, into, (ctypes.c_long * 2)(0, 1000)), call(SYS_io_destroy, context), call(SYS_io_destroy, context))`,
 			"1 1 7 3 1\n1 1 7 0 1\n1 1 7 2 1\nb'bc' 0 0 -1"},
 	})
 }

@@ -3,6 +3,8 @@
 package trap_test
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -10,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
@@ -117,4 +120,12 @@ func run(t testing.TB, seed uint64, args ...string) string {
 	require.Empty(t, w.failures(), g.output())
 	require.Empty(t, w.limits, g.output())
 	return g.output()
+}
+
+// numbersOf returns lines of Python that define SYS_name for each system call.
+func numbersOf(names ...string) (script string) {
+	for _, name := range names {
+		script += fmt.Sprintf("\nSYS_%s = %d", name, slices.Index(abi.CallNames(), name))
+	}
+	return script
 }

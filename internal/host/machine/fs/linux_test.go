@@ -202,7 +202,7 @@ func (p *pair) openFile() {
 	if p.direct {
 		flags |= p.sometimes(fs.Direct, 10)
 	}
-	fd, err := syscall.Openat(at.fd, at.path, flags, 0o640)
+	fd, err := syscall.Openat(at.fd, at.path, abi.NativeFlags(flags), 0o640)
 	f, errno := p.mount.Open(at.file, at.path, flags, 0o640)
 	if p.agree(err, errno, "open", at, fmt.Sprintf("%#x", flags), fd) {
 		p.open = append(p.open, opened{fd, f})
@@ -221,9 +221,8 @@ func (p *pair) remove() {
 }
 
 func (p *pair) rename() {
-	const renameat2 = 316
 	from, to, flags := p.place(), p.place(), oneOf(p, "flags", 0, 0, 0, fs.NoReplace, fs.Exchange)
-	err, errno := atCall(renameat2, from, to, flags), p.mount.Rename(from.file, from.path, to.file, to.path, flags)
+	err, errno := atCall(abi.SysRenameat2, from, to, flags), p.mount.Rename(from.file, from.path, to.file, to.path, flags)
 	nested := errnoOf(err) == syscall.EINVAL || errnoOf(err) == syscall.ENOTEMPTY
 	if nested && errno == syscall.ENOTDIR && (strings.HasSuffix(from.path, "/") || strings.HasSuffix(to.path, "/")) { // both apply, and releases differ in which they report
 		return

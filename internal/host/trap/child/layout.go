@@ -208,7 +208,7 @@ func readMemoryMap(stat string, l layout) memoryMap {
 // fixLayout moves a program that is stopped before its first instruction.
 func (r *tracer) fixLayout() error {
 	t, regs := r.thread, r.registers()
-	pc, sp, _ := regs.Frame()
+	pc, sp := regs.Position()
 	maps, err := os.ReadFile(t.Proc("maps"))
 	stat, err2 := os.ReadFile(t.Proc("stat"))
 	if err = cmp.Or(err, err2); err != nil {

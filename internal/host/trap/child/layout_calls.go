@@ -98,7 +98,7 @@ func (r *tracer) beginCalls(regs arch.Registers) (*caller, error) {
 	r.request(ptraceSetSignalMask, 8, unsafe.Pointer(&all))
 	syscall.Close(p.mem) // it shows the old address space
 	p.mem = -1
-	pc, sp, _ := regs.Frame()
+	pc, sp := regs.Position()
 	undo, err := p.patch(pc, arch.CallInstruction)
 	if err != nil {
 		return nil, err

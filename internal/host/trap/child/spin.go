@@ -126,7 +126,7 @@ func (s *stepper) stackTop() (top [384]byte) {
 }
 
 func stackOf(r registers) uint64 {
-	_, sp, _ := r.Frame()
+	_, sp := r.Position()
 	return sp
 }
 

@@ -31,13 +31,18 @@ func (t *Thread) sampleStack() (stack []symbols.Place) {
 	}
 	maps, _ := os.ReadFile(t.Proc("maps"))
 	code, now := codeMap{string(maps), map[string]*symbols.File{}}, r.registers()
-	for address, below, frame := now.Frame(); len(stack) < mostFrames; {
+	address, _ := now.Position()
+	for frame, below, link := now.Frame(); len(stack) < mostFrames; link = 0 {
 		place, isCode := code.at(address)
 		if !isCode {
 			break
 		}
 		stack = append(stack, place)
 		saved, ok := Load[struct{ frame, returnsTo uint64 }](t, frame)
+		// A function that calls none has no frame, and only the link register knows its caller.
+		if caller, isCode := code.at(link - 1); isCode && link != saved.returnsTo && caller.Function != place.Function {
+			stack = append(stack, caller)
+		}
 		if !ok || frame < below {
 			break
 		}

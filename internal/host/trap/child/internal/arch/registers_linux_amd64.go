@@ -5,8 +5,11 @@ import "unsafe"
 // noCall in Orig_rax says that a thread is in no call that the kernel could restart.
 const noCall = ^uint64(0)
 
-// Frame returns the addresses of the instruction, the stack and the frame.
-func (r *Registers) Frame() (pc, sp, fp uint64) { return r.Rip, r.Rsp, r.Rbp }
+// Position returns the addresses of the instruction and of the stack.
+func (r *Registers) Position() (pc, sp uint64) { return r.Rip, r.Rsp }
+
+// Frame returns the frame pointer, the lowest one that is plausible, and the link register, which amd64 lacks.
+func (r *Registers) Frame() (fp, lowest, link uint64) { return r.Rbp, r.Rsp, 0 }
 
 // MoveTo makes the thread go on at an instruction, with a stack.
 func (r *Registers) MoveTo(pc, sp uint64) { r.Rip, r.Rsp, r.Orig_rax = pc, sp, noCall }

@@ -9,13 +9,18 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 
-const numberRegister, framePointer = 8, 29
+const numberRegister, framePointer, linkRegister = 8, 29, 30
 
 // Sets of registers, as ptrace numbers them.
 const vectorSet, scalableSet, enabledKeysSet, streamingSet = 2, 0x405, 0x40a, 0x40b
 
-// Frame returns the addresses of the instruction, the stack and the frame.
-func (r *Registers) Frame() (pc, sp, fp uint64) { return r.Pc, r.Sp, r.Regs[framePointer] }
+// Position returns the addresses of the instruction and of the stack.
+func (r *Registers) Position() (pc, sp uint64) { return r.Pc, r.Sp }
+
+// Frame returns the frame pointer, the lowest one that is plausible, and the link register. Go's frames begin below the stack pointer.
+func (r *Registers) Frame() (fp, lowest, link uint64) {
+	return r.Regs[framePointer], r.Sp - 8, r.Regs[linkRegister]
+}
 
 // MoveTo makes the thread go on at an instruction, with a stack.
 func (r *Registers) MoveTo(pc, sp uint64) { r.Pc, r.Sp = pc, sp }

@@ -79,7 +79,8 @@ var (
 	_ func(a, b Registers) bool            = Alike
 
 	_ interface {
-		Frame() (pc, sp, fp uint64)
+		Position() (pc, sp uint64)
+		Frame() (fp, lowest, link uint64)
 		MoveTo(pc, sp uint64)
 		SetCall(Call)
 		Result() int64
