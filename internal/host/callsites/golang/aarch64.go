@@ -18,11 +18,20 @@ func references(f function, m *remote.Memory) (all []uint64) {
 		switch {
 		case next&0xffc00000 == add:
 			all = append(all, page+offset)
+			if pc+12 <= f.end && usesPair(m.U32(pc+8), next&31) {
+				all = append(all, page+offset+8)
+			}
 		case next&0xff800000 == loadOrStore:
 			all = append(all, page+8*offset)
 		}
 	}
 	return all
+}
+
+// usesPair reports whether an instruction loads or stores the two words at the address in a register.
+func usesPair(instruction, register uint64) bool {
+	const ldpOrStp = 0xa9000000
+	return instruction&0xffbf83e0 == ldpOrStp|register<<5
 }
 
 // caller returns the frame that has made a call. The return address lies at the bottom of the callee's frame, or is still in
