@@ -5,6 +5,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -13,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // addSource copies a program into the test's project, and compiles it if it is Java.
@@ -111,4 +113,24 @@ func TestAHangNamesItsDeadlock(t *testing.T) {
 	assert.Contains(t, out, `a deadlock of the threads "left", "right"`)
 	assert.Contains(t, out, "name no lines, because its classes were compiled without line numbers")
 	assert.Contains(t, out, "no debugger can attach")
+}
+
+func TestCallSitesOfAGoProgram(t *testing.T) {
+	l := enterLibrary(t, nil, "./sites")
+	if l == nil {
+		return
+	}
+	l.addSource("sites.go")
+	r := run(t, exec.Command("go", "build", "-ldflags=-s -w", "-o", filepath.Join(l.dir, "sites"), filepath.Join(l.dir, "sites.go")))
+	require.Zero(t, r.code, r.out+r.err)
+	out, log := l.huntOnce()
+	assert.Regexp(t, `declared in /line-22 +sites.go:22 main`, out)
+	a, lines := log.Annotations, map[string]int{}
+	for _, op := range log.Ops {
+		if stack := a.Stack(a.SiteOf(op.Call)); op.Path != "" && len(stack) > 0 {
+			lines[string(op.Path)] = stack[0].Number
+		}
+	}
+	assert.Equal(t, map[string]int{"/line-16": 16, "/line-19": 19, "/line-20": 20}, lines)
+	assert.True(t, slices.ContainsFunc(a.Sleeps, func(s recorded.Sleep) bool { return s.In == "time.Sleep" && a.Stack(s.Stack)[0].Number == 17 }), a.Sleeps)
 }
