@@ -1,3 +1,5 @@
+//lint:file-ignore SA1019 The parser's resolution of names suffices for a warning, and go/types would need all imports.
+
 package zootest
 
 import (

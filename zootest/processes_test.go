@@ -335,3 +335,12 @@ func TestARefusalThatNeedsAFaultEndsTheHuntToo(t *testing.T) {
 	require.True(t, passed, output)
 	require.Contains(t, output, "stays in one process")
 }
+
+func TestARefusalInASavedPlanKeepsTheTestInOneProcess(t *testing.T) {
+	t.Parallel()
+	realproc.Need(t)
+	dir := keeping(t, "SharesMemory-0000.json", calm("SharesMemory"))
+	passed, output := victim(t, dir, "^SharesMemory$", "-zoobreak.processes")
+	require.True(t, passed, output)
+	require.Regexp(t, `stays in one process(?s:.*)1 saved plan and 3 seeds passed`, output)
+}
