@@ -173,6 +173,7 @@ func init() {
 		{Name: "Digests", F: printDigests},
 		{Name: "Spins", F: func(t *testing.T) {
 			Hunt(t, small, reads(func(*Process) {
+				//lint:ignore SA5002 The loop is the bug.
 				for starts == 0 {
 				}
 			}))

@@ -1,3 +1,5 @@
+//lint:file-ignore U1000 staticcheck does not see the uses through private.Of.
+
 package guest
 
 import (

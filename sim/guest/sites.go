@@ -37,8 +37,6 @@ func (f frame) whole() history.Site {
 
 func (f frame) site() history.Site { return goroutines.WithShortFile(f.whole()) }
 
-func (f frame) pkg() string { return f.whole().Package }
-
 func (f frame) origin() history.Origin { return f.whole().Origin }
 
 // callers is a stack that is cheap to take. Its names are looked up only when they are needed.
