@@ -315,7 +315,12 @@ arm64-vet:
 	GOARCH=arm64 $(QUICK) go build -o /dev/null ./cmd/zoobreak
 	GOARCH=arm64 $(QUICK) go vet $(addprefix ./,$(sort $(dir $(shell git ls-files '*_arm64.*' '*_arm64_test.go' ':!*/testdata/*'))))
 
-# Each package gets a machine of its own. Emulation is slow, so CI leaves it out.
+# Each package gets a machine of its own. Emulation is slow, so CI leaves it out. Unless ARM64 is given, it runs the end-to-end
+# tests too, and leaves out only those that the list names.
+ifeq ($(origin ARM64),file)
+arm64: export E2E_TESTS = 1
+arm64: EXPECTED_SKIPS = scripts/arm64/skips.txt
+endif
 arm64:
 	scripts/arm64/build.sh
 	$(QUICK) $(COUNT_SKIPS) env GOARCH=arm64 go test -json -exec=$(CURDIR)/scripts/arm64/run.sh -timeout=60m $(ARM64)

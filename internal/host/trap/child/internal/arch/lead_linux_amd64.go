@@ -75,6 +75,8 @@ func (c *Clock) CloneSibling(at Stop, flags uint64) Lead {
 }
 
 // Context is the registers that a system call preserves.
+//
+//lint:ignore U1000 the assembly code uses the fields
 type Context struct {
 	general     [13]uint64
 	flags       uint64
