@@ -55,3 +55,9 @@ func TestMistakesInEscapedDeclarationsAreFailures(t *testing.T) {
 	_, ok := new(lines.Writer).Line(record.Follows{})
 	require.False(t, ok)
 }
+
+func TestALoggersMessageIsNeverEscaped(t *testing.T) {
+	r := lines.NewReader(nil, false)
+	require.NotNil(t, r.Read("INFO zoobreak: fail plainly", false).Failure)
+	require.Nil(t, r.Read("INFO zoobreak: escaped fail from a cage", false).Failure)
+}

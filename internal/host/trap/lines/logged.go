@@ -29,8 +29,12 @@ func (r *Reader) readLogged(whole, text string, where placement, from origin, li
 	if text == "" || r.repeats(text, from) {
 		return
 	}
-	err := r.declare(text, line)
-	switch word, _ := cut(text); {
+	word, _ := cut(text)
+	if word == escaped { // a Go client prints that form itself, so in a logger's message it is a word like any other
+		r.tally.ignore(outcome.Unreadable, whole, unknown(word).Error())
+		return
+	}
+	switch err := r.declare(text, line); {
 	case err == nil:
 	case word == string(outcome.Always) || word == string(outcome.Unreachable):
 		r.tally.ignoreAssertion(whole, err.Error())
