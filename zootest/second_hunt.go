@@ -16,7 +16,9 @@ import (
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // secondHunt repeats a test with the other value of the setting processes, because the first could have no verdict.
@@ -89,7 +91,7 @@ var ofSharedProcess = []history.LimitKind{history.HeldByKilled, history.SharedSt
 
 func (h *hunt) continueAsProcesses(r *regression.Result) *secondHunt {
 	h.t.Helper()
-	cause := whyNotInProcess(r)
+	cause, needsDial := whyNotInProcess(r)
 	if cause == "" {
 		return nil
 	}
@@ -97,13 +99,45 @@ func (h *hunt) continueAsProcesses(r *regression.Result) *secondHunt {
 		h.t.Log(printable.Sprintf("zootest: %s. The setting processes would give each client a process of its own, but %v.", cause, err))
 		return nil
 	}
+	next := &secondHunt{asProcesses: true, cause: cause}
+	if needsDial && !h.dialsIn(next, seedToProbe(r)) {
+		return nil
+	}
 	r.Discard()
 	h.t.Log(printable.Sprintf("zootest: %s. The hunt continues with each client in a process of its own.", cause))
-	return &secondHunt{asProcesses: true, cause: cause}
+	return next
 }
 
-// whyNotInProcess returns "" unless the seeds have failed only because the clients were in one process.
-func whyNotInProcess(r *regression.Result) string {
+// dialsIn reports whether a client dials in one run as processes. If none does, as when a program only reads the addresses or
+// fails before it connects, the first hunt has lacked no connection, and its verdict stands. So it does if the run is refused.
+func (h *hunt) dialsIn(next *secondHunt, seed scenarios.Seed) bool {
+	plan, err := h.scenario.DrawSeed(seed)
+	if err != nil {
+		return false
+	}
+	plan.Faults, plan.Lasting = nil, nil // a dial that a fault holds up leaves no fact
+	pool := worker.NewPool(1, command(h.t.Name(), next.flags()...))
+	defer pool.Close()
+	o, err := pool.RunFresh(worker.Request{Scenario: h.scenario.Name, Plan: plan.JSON(), History: true})
+	if err != nil || o.Setup != nil || o.History == nil {
+		return false
+	}
+	return slices.ContainsFunc(o.History.Facts, func(f history.Fact) bool { return f.Kind == history.Dialed && f.Client > 0 })
+}
+
+// seedToProbe returns that of the chief finding, if there is one, because a program may dial only for some seeds.
+func seedToProbe(r *regression.Result) scenarios.Seed {
+	label := "1"
+	if len(r.Findings) > 0 && r.Findings[0].Plan != nil {
+		label = r.Findings[0].Plan.Seed
+	}
+	seed, _ := scenarios.ParseSeed(label) // after an error, any seed will do
+	return seed
+}
+
+// whyNotInProcess returns "" unless the seeds have failed only because the clients were in one process. NeedsDial says
+// that this is true only if they dial by themselves, which no run in one process shows.
+func whyNotInProcess(r *regression.Result) (cause string, needsDial bool) {
 	found := slices.Clone(r.Others)
 	for _, f := range r.Findings {
 		found = append(found, f.Found)
@@ -115,14 +149,16 @@ func whyNotInProcess(r *regression.Result) string {
 		return f.Outcome == nil || !slices.ContainsFunc(f.Outcome.Warnings, dialsOutside)
 	}
 	isOfSharing := func(u campaign.Undecided) bool { return slices.Contains(ofSharedProcess, u.Limit.Kind) }
+	isSkip := func(w reports.Warning) bool { return w.Kind == warnings.ProgramSkipped }
 	switch i := slices.IndexFunc(r.Seeds.Undecided, isOfSharing); {
 	case slices.ContainsFunc(found, hasConnected):
+	case len(found) == 0 && slices.ContainsFunc(r.Warnings, isSkip): // the test has not failed: see skipIfAsked
 	case i >= 0:
-		return describeSharing(r.Seeds.Undecided[i])
+		return describeSharing(r.Seeds.Undecided[i]), len(found) > 0
 	case len(found) > 0 || slices.ContainsFunc(r.Warnings, func(w reports.Warning) bool { return dialsOutside(w.Warning) }):
-		return "the runs have no verdict, because " + warnings.DialsOutside.Message
+		return "the runs have no verdict, because " + warnings.DialsOutside.Message, true
 	}
-	return ""
+	return "", false
 }
 
 func describeSharing(u campaign.Undecided) string {
