@@ -132,7 +132,7 @@ func TestQueue(t *testing.T) {
 		var tasks sync.WaitGroup
 		tasks.Go(func() { consume(p, q) })
 		for i := 0; i < 20 && p.Running(); i++ {
-			item := fmt.Sprint(p.Index(), "-", i)
+			item := fmt.Sprint(p.Index(), "-", p.Life(), "-", i)
 			p.Enqueuing("jobs", item)
 			if q.Put(p.Context(), item) == nil {
 				p.Enqueued("jobs", item)
