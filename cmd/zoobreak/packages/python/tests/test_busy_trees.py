@@ -2,7 +2,6 @@
 import pytest
 
 CLIENT = """
-    import random
     from kazoo.client import KazooClient
 
     def connected():
@@ -20,7 +19,7 @@ FLAG = CLIENT + """
     def test_it():
         client = connected()
         client.create("/other")
-        if random.random() < CHANCE:
+        if os.urandom(1)[0] < 256 * CHANCE:  # the runs of a snapshot share the state of module random
             client.create("/flag")
         client.stop()
 """
