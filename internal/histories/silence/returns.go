@@ -188,8 +188,12 @@ func failuresOf(x *held.Index, exit *history.Fact, within time.Duration, broad b
 		}
 	}
 	for _, f := range x.Faults() {
-		if broad && f.Hits(exit.Client) && f.Is("reset", "expire") {
+		switch {
+		case !broad || !f.Hits(exit.Client) || f.On.At > exit.At:
+		case f.Is("reset", "expire"):
 			add(f.On.Seq, f.On.At, "it had lost its connection")
+		case f.Is("cut", "isolate"):
+			add(f.On.Seq, min(f.End(), exit.At), "it had been cut off")
 		}
 	}
 	for i := 0; x.Facts[i].Seq < exit.Seq; i++ {
