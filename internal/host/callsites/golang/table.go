@@ -78,7 +78,8 @@ func (t *table) findInlineTrees(f *elf.File, fields []byte, contents map[*elf.Se
 			if contents[s] == nil {
 				contents[s] = contentOf(s)
 			}
-			if t.inline = contents[s][address-s.Addr:]; t.hasValidInlineTrees() {
+			t.inline = contents[s][address-s.Addr:]
+			if t.hasValidInlineTrees() {
 				return
 			}
 		}

@@ -27,7 +27,8 @@ func (s *Stepper) Advance() bool {
 	}
 	in, before := s.fetch(), s.Now
 	target, counter, harmless := s.follow(in)
-	if s.Stuck = in.raisesException() || !harmless && s.own.checks; s.Stuck {
+	s.Stuck = in.raisesException() || !harmless && s.own.checks
+	if s.Stuck {
 		return false
 	}
 	s.execute(in)
@@ -58,7 +59,8 @@ func (s *Stepper) execute(in instruction) {
 	case in.isExclusive() && in.has(loadBit):
 		s.own.reserved = address
 	case in.isExclusive():
-		if s.own.reserved = 0; address == reserved && s.storeExclusive(in, address) {
+		s.own.reserved = 0
+		if address == reserved && s.storeExclusive(in, address) {
 			return
 		}
 	case in.clearsExclusive():
