@@ -114,9 +114,6 @@ func (set *CheckerSet) mayLackPremise(c checkers.Checker) bool {
 // completeSignatures adds the parts that the plan's engine has.
 func (set *CheckerSet) completeSignatures(log *history.Log, checks []outcome.Check) {
 	rules := set.plan.rules()
-	if rules.StaleChildrenAlike {
-		judge.JoinStaleChildren(checks)
-	}
 	if roles := set.scenario.signatureRoles(set.plan); roles != nil {
 		causes := log
 		if !rules.RecoveryIsEstimated { // stored signatures may end with a later error

@@ -174,7 +174,6 @@ type Rules struct {
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage
 	EarlyExitsAreBugs    bool // a server that exits at its start because a dependency is down has crashed like any other
 	SignaturesKeepHexIDs bool // signatures keep the letters of hexadecimal ids
-	StaleChildrenAlike   bool // the signature of a stale view does not say whether a child is extra or missing
 	KnownLossUnnamed     bool // the signature of two holders does not say that one knew of its lost session
 	SecretsInSignatures  bool // signatures are made of messages in which secrets are not masked
 

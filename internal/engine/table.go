@@ -150,7 +150,6 @@ func For(engine int) Rules {
 		CoarseSignatures:     until(6),
 		EarlyExitsAreBugs:    until(6),
 		SignaturesKeepHexIDs: until(5),
-		StaleChildrenAlike:   until(12),
 		KnownLossUnnamed:     until(9),
 		SecretsInSignatures:  until(7),
 
