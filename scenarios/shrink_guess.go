@@ -48,9 +48,7 @@ func (s *shrinker) guess(run *clues.Run, signature string) {
 	switch {
 	case few:
 	case g.isCrowdedAndCostly():
-		if !g.byHalves() && !g.oneEffect() {
-			g.elsewhere(g.fired[len(g.fired)-1])
-		}
+		g.reduceCrowded()
 	case !g.oneEffect():
 		g.bisect()
 	}

@@ -9,14 +9,17 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-func TestCostlyPlansShrinkByHalvesAndByPatterns(t *testing.T) {
-	const tenth = clock.Span(100 * time.Millisecond)
+const tenth = clock.Span(100 * time.Millisecond)
+
+// crowdedPlan returns a costly plan with 48 resets of four patterns, and the clues of a run in which all fired.
+func crowdedPlan() (*scenarios.Scenario, *scenarios.Plan, *clues.Run) {
 	s := scenarios.Servers()
 	p := s.Draw(1)
 	p.Faults, p.Ops, p.Duration, p.Root = nil, nil, 100*tenth, &resolved.Root{Noise: 1}
@@ -27,6 +30,11 @@ func TestCostlyPlansShrinkByHalvesAndByPatterns(t *testing.T) {
 		p.Faults = append(p.Faults, fault.Clause{Kind: fault.Reset, Who: fault.Client(1), At: at, Pattern: pattern})
 		run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: at, End: at})
 	}
+	return s, p, run
+}
+
+func TestCostlyPlansShrinkByHalvesAndByPatterns(t *testing.T) {
+	s, p, run := crowdedPlan()
 	for name, c := range map[string]struct {
 		needed     []int
 		left, runs int
@@ -41,5 +49,23 @@ func TestCostlyPlansShrinkByHalvesAndByPatterns(t *testing.T) {
 		small, runs := private.Of(s).Guess(p, run, "lost", func(q *scenarios.Plan) bool { return !slices.ContainsFunc(c.needed, lacks(q)) }, 100)
 		require.Len(t, small.Faults, c.left, name)
 		require.LessOrEqual(t, runs, c.runs, name)
+	}
+}
+
+func TestOneLongCutReplacesFaultsThatAreOnlyNeededTogether(t *testing.T) {
+	for name, drawnCutAt := range map[string]clock.Span{"after the set-up": 0, "where a needless one was drawn": 5 * tenth} {
+		s, p, run := crowdedPlan()
+		run.Requests = func([]byte) caveats.Timetable { return caveats.Timetable{{Class: "exists:/lock"}} }
+		needed, enoughAt := []fault.Clause{p.Faults[1], p.Faults[5], p.Faults[9], p.Faults[45]}, 20*tenth
+		if drawnCutAt > 0 {
+			p.Faults[2] = fault.Clause{Kind: fault.Cut, Who: fault.Client(1), At: drawnCutAt, For: p.Session, Pattern: "lost-session"}
+			enoughAt = drawnCutAt
+		}
+		isLongCut := func(c fault.Clause) bool { return c.Kind == fault.Cut && c.At == enoughAt && c.For >= 2*p.Session }
+		small, _ := private.Of(s).Guess(p, run, "lost", func(q *scenarios.Plan) bool {
+			isMissing := func(c fault.Clause) bool { return !slices.Contains(q.Faults, c) }
+			return slices.ContainsFunc(q.Faults, isLongCut) || !slices.ContainsFunc(needed, isMissing)
+		}, 100)
+		require.Len(t, small.Faults, 1, name)
 	}
 }

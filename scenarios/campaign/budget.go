@@ -18,6 +18,8 @@ const (
 	livenessTries = 120
 	// fewFaults are seldom worth a longer search.
 	fewFaults = 2
+	// readableFaults are as many as a reader can follow in a timeline.
+	readableFaults = 3
 	// mostReplays limits those of a finding that does not show every time.
 	mostReplays = 20
 )

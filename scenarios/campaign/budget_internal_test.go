@@ -37,6 +37,17 @@ func TestAFindingOfLivenessGetsTriesWhileItHasManyFaults(t *testing.T) {
 	}
 }
 
+func TestRealClientsGetMoreTriesWhileTheirPlanIsTooLargeToRead(t *testing.T) {
+	for faults, runs := range map[int]int{readableFaults: livenessTries / 2, readableFaults + 1: livenessTries} {
+		s := &shrinking{Triager: Triager{Runs: 400, Quick: true, budget: effort.After(1, 1)}, found: &Found{}, ofClients: true}
+		s.smallest.Store(&scenarios.Plan{Faults: make([]fault.Clause, faults)})
+		for ; s.affordable(); s.found.Runs++ {
+			s.budget.Spend(1_000_000)
+		}
+		require.Equal(t, runs, s.found.Runs)
+	}
+}
+
 func TestABrokenInvariantGetsTriesUnlessItsServersAreCostly(t *testing.T) {
 	for costly, runs := range map[bool]int{false: livenessTries, true: fewestShrinkRuns} {
 		s := &shrinking{Triager: Triager{Runs: 400, Quick: costly, budget: effort.After(1, 1)}, found: &Found{}}

@@ -123,11 +123,11 @@ func (s *shrinking) affordable() bool {
 // too few. A run that shows a failure of liveness waits out the whole time for recovery. Real clients, and Go services with
 // properties, cost about the same in each run. So the guesses alone would spend the work of 20 seeds, and no fault would be removed.
 func (s *shrinking) hasTriesLeft() bool {
-	tries := livenessTries
-	if s.Quick {
+	p, tries, few := s.smallest.Load(), livenessTries, 1
+	isUnreadable := s.ofClients && len(p.Faults) > readableFaults // the guesses can use up half of the tries
+	if s.Quick && !isUnreadable {
 		tries /= 2
 	}
-	p, few := s.smallest.Load(), 1
 	if p.GuestServers {
 		few = fewFaults
 	}
