@@ -113,7 +113,7 @@ func (c *puppet) rest() {
 // turn replaces a silent client, because the library survives neither a loss of data nor new addresses.
 func (c *puppet) turn() (err error) {
 	patience := seconds(c.Session + 3)
-	if c.conn == nil || c.p.Elapsed()-max(c.heard, c.opened) >= patience {
+	if c.conn == nil || c.p.Elapsed()-max(c.heard, c.opened) >= patience || c.mayHaveOldAddresses() {
 		c.close()
 		c.opened, c.wake = c.p.Elapsed(), nil
 		if c.conn, _, err = zk.Connect(c.p.Servers(), seconds(c.Session), zk.WithDialer(c.p.Dial), zk.WithLogger(c.p)); err != nil {
@@ -122,6 +122,12 @@ func (c *puppet) turn() (err error) {
 	}
 	defer time.AfterFunc(patience, c.conn.Close).Stop()
 	return c.work()
+}
+
+// mayHaveOldAddresses is true sooner than a long session ends. A run need not last that long after its faults, and a client that
+// still dials the old addresses then has truly not recovered.
+func (c *puppet) mayHaveOldAddresses() bool {
+	return c.Has("moves") && c.conn.State() != zk.StateHasSession && c.p.Elapsed()-max(c.heard, c.opened) >= 13*time.Second
 }
 
 func (c *puppet) succeeded() {
