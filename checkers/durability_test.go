@@ -156,23 +156,6 @@ func TestTheWalkBackEndsInALogThatRunsInCircles(t *testing.T) {
 	require.Equal(t, outcome.Pass, Durability().Check(&s.Log).Verdict)
 }
 
-func BenchmarkDurability(b *testing.B) {
-	s := &story{}
-	for server := 1; server <= 3; server++ {
-		s.boots(server)
-	}
-	for z := wire.Zxid(1); z <= 10_000; z++ {
-		for server := 1; server <= 3; server++ {
-			s.applies(server, z)
-		}
-		s.writesWire(1, z)
-	}
-	b.ReportAllocs()
-	for b.Loop() {
-		require.Equal(b, 30_000, Durability().Check(&s.Log).Examined)
-	}
-}
-
 // A state from a disk has what was logged up to it, and not the tail of the log behind it.
 func TestWhatALoadedStateHolds(t *testing.T) {
 	l := &lineage{logged: map[int][]wire.Zxid{1: {1, 2, 3, 4}}}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -300,38 +299,4 @@ func mayComeNext(all []possibility, placed int, p possibility) bool {
 		}
 	}
 	return true
-}
-
-func BenchmarkLock2000Ops20Clients(b *testing.B) {
-	s, luck := newLockService(20), rng.New(1)
-	for i := uint64(0); ops(s) < 2000; i++ {
-		s.step(s.users[luck.Int(i).Below(20)])
-	}
-	b.ReportAllocs()
-	for b.Loop() {
-		require.Equal(b, outcome.Pass, Lock().Check(&s.Log).Verdict)
-	}
-}
-
-func BenchmarkLock2000Ops20ClientsDoubleGrant(b *testing.B) {
-	s, luck := newLockService(20), rng.New(1)
-	for i := uint64(0); ops(s) < 2000; i++ {
-		s.grantsFreely = ops(s) == 1000
-		s.step(s.users[luck.Int(i).Below(20)])
-	}
-	b.ReportAllocs()
-	for b.Loop() {
-		require.Equal(b, outcome.Fail, Lock().Check(&s.Log).Verdict)
-	}
-}
-
-// ops counts the operations on the lock.
-func ops(s *lockService) int {
-	n := 0
-	for _, op := range s.Ops {
-		if op.Kind == history.Acquire || op.Kind == history.Release {
-			n++
-		}
-	}
-	return n
 }

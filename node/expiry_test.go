@@ -102,30 +102,6 @@ func TestSessionsOfOneBucketExpireTogether(t *testing.T) {
 	require.Equal(t, clock.Instant(6*time.Second), n.sessionDue())
 }
 
-func BenchmarkSessionsExpire(b *testing.B) {
-	for b.Loop() {
-		b.StopTimer()
-		n := crowd(10_000)
-		b.StartTimer()
-		settled(n, n.Step(clock.Now{Mono: clock.Instant(5 * time.Second)}, Event{Kind: Tick}))
-	}
-}
-
-// What a transaction costs when it concerns one client of many.
-func BenchmarkCommitAmongClients(b *testing.B) {
-	n := crowd(1)
-	for i := range 10_000 {
-		n.Step(n.now, Event{Kind: Opened, Conn: Conn(i + 1), Channel: ClientChannel})
-	}
-	b.ReportAllocs()
-	for b.Loop() {
-		z := n.lastLogged() + 1
-		n.appendLog(tree.Txn{Zxid: z, Session: 7, Op: wire.OpError, Code: wire.NoNode})
-		n.commitUpTo(z)
-		n.Step(n.now, Event{Kind: Tick})
-	}
-}
-
 // A follower that is not heard any more goes on answering its clients for a while. Their sessions live
 // as long, also those that have written nothing.
 func TestSessionsOutliveTheSilenceOfTheirServer(t *testing.T) {

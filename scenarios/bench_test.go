@@ -6,10 +6,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
-	"github.com/zoobreak/zoobreak/workloads"
 )
 
 // benchmark runs one seed after the other, each with its check, and reports what there was
@@ -41,29 +39,6 @@ func benchmark(b *testing.B, s *scenarios.Scenario) {
 // under its Lock for 30 virtual seconds, 20 of them with faults.
 func BenchmarkLockRun(b *testing.B) { benchmark(b, lockScenario()) }
 
-// BenchmarkLockRunCalm is the same without faults: nobody is cut off, so more gets done.
-func BenchmarkLockRunCalm(b *testing.B) { benchmark(b, lockScenario().WithoutFaults()) }
-
 // BenchmarkServersRun is three servers and three native writers for 32 virtual seconds, 20
 // of them with faults.
 func BenchmarkServersRun(b *testing.B) { benchmark(b, scenarios.Servers()) }
-
-// BenchmarkCallsRun is three servers and three programs whose every call is written down.
-func BenchmarkCallsRun(b *testing.B) { benchmark(b, scenarios.Calls()) }
-
-// BenchmarkServersLight is three servers without faults, and three writers of one operation a
-// second each: what a run costs in which little happens.
-func BenchmarkServersLight(b *testing.B) { benchmark(b, loaded(3, 1)) }
-
-// BenchmarkServersBusy is the same with twenty writers of 25 operations a second each.
-func BenchmarkServersBusy(b *testing.B) { benchmark(b, loaded(20, 25)) }
-
-// loaded is three servers and writers who each do so many operations a second.
-func loaded(writers, rate int) *scenarios.Scenario {
-	s := scenarios.Servers().WithoutFaults()
-	s.Clients, s.Knobs = writers, false
-	s.Ops = func(key rng.Key, client int) []workloads.Op {
-		return workloads.DrawWrites(key, client, rate*int(s.Duration/time.Second), s.Duration)
-	}
-	return s
-}

@@ -114,26 +114,3 @@ func TestTriggersCostNothingWhereNobodyWaits(t *testing.T) {
 		w.fact(1, history.Fact{Kind: history.Logged})
 	}))
 }
-
-// BenchmarkFact is what a fact of a server costs where no clause waits, where one waits
-// for something else, and where one waits for it.
-func BenchmarkFact(b *testing.B) {
-	for _, c := range []struct{ name, clause string }{
-		{"nobody waits", "at 1s for 1s kill server 1"},
-		{"for something else", "at 0s on expired 1 for 1s kill server 1"},
-		{"for it", "at 0s on logged of server 2 1 for 1s kill server 1"},
-	} {
-		b.Run(c.name, func(b *testing.B) {
-			clause, err := fault.Parse(c.clause)
-			if err != nil {
-				b.Fatal(err)
-			}
-			w := New(Config{})
-			w.Arm([]fault.Clause{clause})
-			for b.Loop() {
-				w.Log.Facts = w.Log.Facts[:0]
-				w.fact(1, history.Fact{Kind: history.Logged})
-			}
-		})
-	}
-}

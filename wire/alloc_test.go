@@ -8,6 +8,9 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
+// kilobyte is what a busy client writes.
+var kilobyte = make([]byte, 1024)
+
 // With room in the caller's buffer, encoding takes no memory: not for any record.
 func TestEncodingAllocatesNothing(t *testing.T) {
 	e := wire.Encoder{Buf: make([]byte, 0, 1<<16)}

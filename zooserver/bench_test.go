@@ -10,22 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/zooserver"
 )
 
-// From nothing to servers that serve, and back to nothing.
-func BenchmarkStart(b *testing.B) {
-	for name, options := range worlds {
-		b.Run(name, func(b *testing.B) {
-			b.ReportAllocs()
-			for b.Loop() {
-				z, err := zooserver.Open(options...)
-				require.NoError(b, err)
-				b.StopTimer()
-				require.NoError(b, z.Close())
-				b.StartTimer()
-			}
-		})
-	}
-}
-
 // What a test waits for until its client has made its first node.
 func BenchmarkFirstNode(b *testing.B) {
 	for name, options := range worlds {

@@ -162,16 +162,6 @@ func TestNoRequestGetsTheSiteOfAnotherGoroutine(t *testing.T) {
 	require.Positive(t, placed["readLeft"])
 }
 
-func BenchmarkCallSites(b *testing.B) {
-	for _, sites := range []bool{false, true} {
-		b.Run(fmt.Sprint(sites), func(b *testing.B) {
-			for b.Loop() {
-				runWithSites(sites, readAtOnce)
-			}
-		})
-	}
-}
-
 // dropJobs acknowledges each job, and forgets it.
 func dropJobs(p *zootest.Process, protocols *http.Protocols) {
 	server := http.Server{Protocols: protocols, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

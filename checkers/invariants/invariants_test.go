@@ -201,19 +201,3 @@ func TestTheFirstViolationIsTold(t *testing.T) {
 	require.Len(t, c.Findings, 1)
 	require.Equal(t, []uint64{7, 24}, c.Findings[0].Evidence)
 }
-
-func BenchmarkFacts(b *testing.B) {
-	m := invariants.New(invariants.Majority(3))
-	m.See(&history.Fact{Server: 1, Kind: history.Established, Epoch: 1})
-	b.ReportAllocs()
-	for i := 0; b.Loop(); i++ {
-		z := wire.MakeZxid(1, uint32(i%(1<<30)+1))
-		for server := 1; server <= 3; server++ {
-			m.See(&history.Fact{Server: server, Kind: history.Logged, Zxid: z})
-		}
-		m.See(&history.Fact{Server: 1, Kind: history.Committed, Zxid: z})
-		for server := 1; server <= 3; server++ {
-			m.See(&history.Fact{Server: server, Kind: history.Applied, Zxid: z, Hash: uint64(i)})
-		}
-	}
-}

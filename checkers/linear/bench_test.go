@@ -50,12 +50,3 @@ func BenchmarkLock2000Operations20Clients(b *testing.B) {
 		return acquire(0, 0)
 	}))
 }
-
-func BenchmarkQueue100000Operations20Clients(b *testing.B) {
-	benchmark(b, Queue(), busy(20, 100_000, &plainQueue{}, func(_ history.Op, n int) history.Op {
-		if n%2 == 0 {
-			return recipe(0, "put", int64(n+1), 0)
-		}
-		return takes(0, 0)
-	}))
-}

@@ -1,8 +1,6 @@
 package registers
 
 import (
-	"bytes"
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,8 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/jepsen"
-	"github.com/zoobreak/zoobreak/internal/histories/jepsen/models"
 )
 
 func TestBothSearchesAgree(t *testing.T) {
@@ -33,34 +29,4 @@ func TestALongHistoryNeedsNoQuietMoment(t *testing.T) {
 	c := Model().Check(l)
 	require.Equal(t, outcome.Fail, c.Verdict)
 	require.Equal(t, "LIN-register: register.read", c.Findings[0].Signature)
-}
-
-// BenchmarkLongHistory reads and checks a file with the history of ten clients that are always busy.
-func BenchmarkLongHistory(b *testing.B) {
-	for _, ops := range []int{20_000, 200_000} {
-		var ownFile, ednFile bytes.Buffer
-		l := &busy(ops, 10).registers
-		require.NoError(b, l.WriteLines(&ownFile))
-		_, err := edn.Write(&ednFile, l)
-		require.NoError(b, err)
-		b.Run(fmt.Sprintf("lines/%d", ops), func(b *testing.B) {
-			b.ReportAllocs()
-			for b.Loop() {
-				l, err := history.ReadLines(bytes.NewReader(ownFile.Bytes()))
-				require.NoError(b, err)
-				require.Equal(b, outcome.Pass, Model().Check(l).Verdict)
-			}
-		})
-		b.Run(fmt.Sprintf("edn/%d", ops), func(b *testing.B) {
-			b.ReportAllocs()
-			for b.Loop() {
-				h, err := jepsen.Read(ednFile.Bytes())
-				require.NoError(b, err)
-				require.NoError(b, h.ChooseKeys(nil))
-				r, err := models.Check(h, nil, "")
-				require.NoError(b, err)
-				require.Equal(b, outcome.Pass, r.Checks[0].Verdict)
-			}
-		})
-	}
 }

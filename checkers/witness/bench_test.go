@@ -7,32 +7,18 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// BenchmarkWitness judges the calls of twenty clients on a tree of a thousand nodes, without the
+// BenchmarkWitness judges 100,000 calls of twenty clients on a tree of a thousand nodes, without the
 // servers' word: half of them read, up to fifty changes late.
 func BenchmarkWitness(b *testing.B) {
-	for _, n := range []int{1_000, 10_000, 100_000, 1_000_000} {
-		b.Run(fmt.Sprint(n), func(b *testing.B) {
-			l := busy(n)
-			b.ReportAllocs()
-			for b.Loop() {
-				require.Equal(b, outcome.Pass, check(l).Verdict)
-			}
-		})
-	}
-}
-
-// BenchmarkStream judges ten million such calls as they come.
-func BenchmarkStream(b *testing.B) {
+	l := busy(100_000)
 	for b.Loop() {
-		c := witness.Stream(witness.Config{}, 100_000, busyCalls(10_000_000))
-		require.Equal(b, outcome.Pass, c.Verdict, "%s %v", c.Reason, c.Findings)
+		require.Equal(b, outcome.Pass, check(l).Verdict)
 	}
 }
 

@@ -191,19 +191,6 @@ func TestRandomnessOfALife(t *testing.T) {
 	require.NotEqual(t, start(t).Random("x", 0), start(t).Random("x", 0))
 }
 
-// BenchmarkHandOver is the price of a step in the real world: the baton goes to a task and
-// back to the thread.
-func BenchmarkHandOver(b *testing.B) {
-	rt := realtime.New(realtime.Config{Name: "bench"})
-	b.ReportAllocs()
-	require.NoError(b, rt.Do("main", func() {
-		for range b.N {
-			rt.Sleep(background, 0)
-		}
-	}))
-	require.NoError(b, rt.Close())
-}
-
 // A panic that nobody asked to be told of ends the process, as any panic does.
 func TestAPanicThatNobodyLooksFor(t *testing.T) {
 	if os.Getenv("REALTIME_PANICS") != "" {

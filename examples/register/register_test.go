@@ -142,14 +142,3 @@ func TestTheServiceIsShort(t *testing.T) {
 	}
 	require.Less(t, lines, 300)
 }
-
-func BenchmarkRun(b *testing.B) {
-	s := Scenario()
-	events := uint64(0)
-	for i := range b.N {
-		out, _ := scenarios.Run(s, s.Draw(uint64(i)), scenarios.Options{})
-		events += out.Events
-	}
-	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "runs/s")
-	b.ReportMetric(float64(events)/b.Elapsed().Seconds(), "events/s")
-}

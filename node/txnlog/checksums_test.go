@@ -2,7 +2,6 @@ package txnlog
 
 import (
 	"encoding/binary"
-	"fmt"
 	"hash/crc32"
 	"testing"
 
@@ -50,18 +49,4 @@ func TestATornTailFullOfMarksIsReadInOneGo(t *testing.T) {
 
 	s.do(s.files.Append(whole9.txns[2:3]))
 	require.Equal(t, first, refused(t, s.m).At, "a later batch is found behind them")
-}
-
-func BenchmarkLaterBatch(b *testing.B) {
-	for _, megabytes := range []int{1, 4, 16} {
-		b.Run(fmt.Sprintf("%dMiB", megabytes), func(b *testing.B) {
-			data := marks(1, megabytes<<20).Data
-			l := &logFile{number: 1}
-			b.SetBytes(int64(len(data)))
-			for b.Loop() {
-				_, ok := l.laterBatch(data, 0)
-				require.False(b, ok)
-			}
-		})
-	}
 }

@@ -138,7 +138,6 @@ func TestNothingOfAHistoryRuns(t *testing.T) {
 	}
 }
 
-// How long that takes, BenchmarkOpen says.
 func TestTwentyThousandEvents(t *testing.T) {
 	slowtest.LongOnly(t, "it renders a long history")
 	p, show := open(t)
@@ -148,23 +147,4 @@ func TestTwentyThousandEvents(t *testing.T) {
 	require.NoError(t, p.Ask(`{const s = document.getElementById("moment"); s.value = s.max; s.dispatchEvent(new Event("input"))}`, nil))
 	require.NotEqual(t, before, ask[string](t, p, stateText))
 	require.Empty(t, p.Complaints)
-}
-
-// BenchmarkOpen is from the address to the page that can be used, and BenchmarkMove to another moment.
-func BenchmarkOpen(b *testing.B) {
-	p, show := open(b)
-	require.NoError(b, p.Look(1280, 900, "light", "screen"))
-	f := longer(lostUpdate(b), 100)
-	show(f)
-	url := ask[string](b, p, `location.href`)
-	b.Run(fmt.Sprint(len(reports.Events(f)), "events"), func(b *testing.B) {
-		for b.Loop() {
-			require.NoError(b, p.Go(url))
-		}
-	})
-	b.Run("move", func(b *testing.B) {
-		for b.Loop() {
-			require.NoError(b, p.Ask(`show(data.at.length - 2, true); document.body.offsetHeight`, nil))
-		}
-	})
 }

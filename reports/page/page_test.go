@@ -3,7 +3,6 @@ package page_test
 import (
 	"bytes"
 	"flag"
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -142,18 +141,4 @@ func TestOverview(t *testing.T) {
 	b.Reset()
 	require.NoError(t, page.Overview(&b, aCampaign("//host/\"></pre><script>\u202e"), page.Plots{}))
 	require.NotRegexp(t, "<script|\u202e|href=\"[^#.]|<figure", b.String())
-}
-
-func BenchmarkWrite(b *testing.B) {
-	for _, times := range []int{1, 60} {
-		f := lostUpdate(b)
-		b.Run(fmt.Sprint(times*len(reports.Events(f)), "events"), func(b *testing.B) {
-			f := longer(f, times)
-			for b.Loop() {
-				var w bytes.Buffer
-				require.NoError(b, page.Write(&w, f))
-				b.ReportMetric(float64(w.Len()), "bytes")
-			}
-		})
-	}
 }

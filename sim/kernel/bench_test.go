@@ -2,7 +2,6 @@ package kernel
 
 import (
 	"container/heap"
-	"fmt"
 	"testing"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -99,50 +98,11 @@ func steadyReference(n int) *reference {
 	return r
 }
 
-// BenchmarkCallbackEvents is the price of an event in the kernel: with a handler that only
-// makes the next one, and few or many pending.
+// BenchmarkCallbackEvents is the price of an event in the kernel, with 1,000 pending and a handler that only makes the next one.
 func BenchmarkCallbackEvents(b *testing.B) {
-	for _, n := range []int{15, 1000} {
-		b.Run(fmt.Sprintf("kernel/%d", n), func(b *testing.B) {
-			k := steady(n)
-			b.ReportAllocs()
-			b.ResetTimer()
-			k.fireAll(b.N)
-			b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "events/s")
-		})
-		b.Run(fmt.Sprintf("reference/%d", n), func(b *testing.B) {
-			r := steadyReference(n)
-			b.ReportAllocs()
-			b.ResetTimer()
-			r.run(b.N)
-			b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "events/s")
-		})
-	}
-}
-
-// BenchmarkPopPush is the queue alone, against container/heap.
-func BenchmarkPopPush(b *testing.B) {
-	for _, n := range []int{1e3, 1e4, 1e5, 1e6} {
-		b.Run(fmt.Sprintf("queue/%d", n), func(b *testing.B) {
-			q := &steady(n).queue
-			b.ReportAllocs()
-			for b.Loop() {
-				e := q.pop()
-				e.arg++
-				e.at += pace(e.arg)
-				q.push(e)
-			}
-		})
-		b.Run(fmt.Sprintf("container-heap/%d", n), func(b *testing.B) {
-			h, arg := &steadyReference(n).heap, uint64(0)
-			b.ReportAllocs()
-			for b.Loop() {
-				c := heap.Pop(h).(*closure)
-				arg++
-				heap.Push(h, &closure{c.at + pace(arg), c.seq + uint64(n), c.act})
-			}
-		})
-	}
+	k := steady(1000)
+	b.ResetTimer()
+	k.fireAll(b.N)
 }
 
 // An event costs no memory once the queue is as large as it gets, whatever the length of

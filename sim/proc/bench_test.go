@@ -60,27 +60,3 @@ func BenchmarkParkResume(b *testing.B) {
 		})
 	}
 }
-
-// BenchmarkSignal is a message to a task that waits for it: one event to send, one to go on.
-func BenchmarkSignal(b *testing.B) {
-	k := kernel.New()
-	rt := proc.New(k, proc.Config{Name: "bench"})
-	signal := rt.NewSignal("message")
-	rt.Spawn("receiver", func() {
-		for signal.Wait(context.Background()) == nil {
-			signal = rt.NewSignal("message")
-		}
-	})
-	rt.Spawn("sender", func() {
-		for rt.Sleep(context.Background(), 10) == nil {
-			signal.Fire()
-		}
-	})
-	k.StopAfter(uint64(b.N))
-	b.ReportAllocs()
-	b.ResetTimer()
-	require.NoError(b, k.Run(clock.Never))
-	b.ReportMetric(float64(b.N)/b.Elapsed().Seconds(), "events/s")
-	b.StopTimer()
-	require.NoError(b, rt.Close())
-}

@@ -2,10 +2,7 @@ package isolation_test
 
 import (
 	"bytes"
-	"flag"
 	"fmt"
-	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,8 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
 	"github.com/zoobreak/zoobreak/internal/histories/jepsen"
 )
-
-var keep = flag.String("keep", "", "write the benchmark's histories to this `directory`, to measure zoobreak check on them")
 
 // toEDN writes a history as Jepsen does, except that each completion follows its invocation at once. :index has the order.
 func toEDN(h *isolation.History) []byte {
@@ -40,25 +35,15 @@ func toEDN(h *isolation.History) []byte {
 	return b.Bytes()
 }
 
-// BenchmarkCheck reads and checks histories of 10 clients on 20 keys, whose lists grow to 32 values.
+// BenchmarkCheck reads and checks 100,000 transactions of 10 clients on 20 keys, whose lists grow to 32 values.
 func BenchmarkCheck(b *testing.B) {
-	for _, level := range []isolation.Level{isolation.ReadCommitted, isolation.StrictSerializable} {
-		for _, n := range []int{100_000, 1_000_000} {
-			name := fmt.Sprintf("%s-%d", level, n)
-			b.Run(name, func(b *testing.B) {
-				text := toEDN(isolation.Generate(level, 1, n, 10, 20, 32))
-				if *keep != "" {
-					require.NoError(b, os.WriteFile(filepath.Join(*keep, name+".edn"), text, 0o666))
-				}
-				b.SetBytes(int64(len(text)))
-				for b.Loop() {
-					h, err := jepsen.ReadListAppend(text)
-					require.NoError(b, err)
-					r, err := isolation.Check(&h.Transactions)
-					require.NoError(b, err)
-					require.Equal(b, level, r.Strongest())
-				}
-			})
-		}
+	text := toEDN(isolation.Generate(isolation.StrictSerializable, 1, 100_000, 10, 20, 32))
+	b.SetBytes(int64(len(text)))
+	for b.Loop() {
+		h, err := jepsen.ReadListAppend(text)
+		require.NoError(b, err)
+		r, err := isolation.Check(&h.Transactions)
+		require.NoError(b, err)
+		require.Equal(b, isolation.StrictSerializable, r.Strongest())
 	}
 }

@@ -1,7 +1,6 @@
 package wordline
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -28,15 +27,4 @@ func TestFrames(t *testing.T) {
 
 	_, err = Frames([]string{"does", "not", "hold"})
 	require.ErrorContains(t, err, "no number")
-}
-
-// A property that lists a node's children gets such a line after each transaction.
-func BenchmarkJoinChildren(b *testing.B) {
-	var paths []string
-	for i := range 1000 {
-		paths = append(paths, fmt.Sprintf("/invoices/invoice-%010d", i))
-	}
-	for b.Loop() {
-		Join(paths...)
-	}
 }

@@ -257,10 +257,3 @@ func TestTheFilesOfARunHaveALimit(t *testing.T) {
 		}
 	}
 }
-
-// BenchmarkPythonStart is the cost of a program that mostly reads real files.
-func BenchmarkPythonStart(b *testing.B) {
-	for b.Loop() {
-		run(b, 1, "/usr/bin/python3", "-c", "import asyncio, json, logging")
-	}
-}

@@ -162,11 +162,3 @@ func TestImpossibleBoundsPanic(t *testing.T) {
 	require.PanicsWithValue(t, "rng: Below needs a positive bound", func() { rng.New(1).Below(0) })
 	require.PanicsWithValue(t, "rng: Between needs lo <= hi", func() { rng.New(1).Between(2, 1) })
 }
-
-func BenchmarkKey(b *testing.B) {
-	k, sum := rng.New(1).Of("latency"), uint64(0)
-	for i := range uint64(b.N) {
-		sum += k.Int(i).Below(1000)
-	}
-	b.ReportMetric(float64(sum)/float64(b.N), "mean")
-}

@@ -2,15 +2,9 @@ package registers
 
 import (
 	"fmt"
-	"testing"
 
-	"github.com/stretchr/testify/require"
-
-	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -83,22 +77,4 @@ func busy(ops, clients int) *both {
 		goOn(&users[i])
 	}
 	return b
-}
-
-// BenchmarkRegister1000Operations5Clients lets the search for an order judge what the witness judges by its zxids.
-func BenchmarkRegister1000Operations5Clients(b *testing.B) {
-	both := busy(1000, 5)
-	for _, c := range []struct {
-		name  string
-		judge checkers.Checker
-		log   *history.Log
-	}{{"witness", witness.New(witness.Config{}), &both.calls}, {"porcupine", Model(), &both.registers}} {
-		b.Run(c.name, func(b *testing.B) {
-			b.ReportAllocs()
-			for b.Loop() {
-				x := c.judge.Check(c.log)
-				require.Equal(b, outcome.Pass, x.Verdict, "%v %s", x.Findings, x.Reason)
-			}
-		})
-	}
 }
