@@ -35,7 +35,7 @@ estimated before any hunt; bugs that ZooKeeper never had are in wave 3.
 const savedPlans = `
 ## Saved plans
 
-The plans that show these bugs are in [scenarios/testdata/bugs](../../scenarios/testdata/bugs), each under the name of its bug.
+Plans for most of these bugs are in [scenarios/testdata/bugs](../../scenarios/testdata/bugs), each under the name of its bug.
 At every commit, a test replays each plan with the bug and without it. If a plan no longer shows its bug, the test tries up to 30 other timing seeds.
 [The stored results](../../testdata/zoo.jsonl) say which strategy and scenario found each bug.
 `

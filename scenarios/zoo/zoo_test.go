@@ -4,6 +4,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -57,6 +58,9 @@ func TestWhatIsStored(t *testing.T) {
 		require.NoError(t, err)
 		require.Contains(t, search.Names(), r.Strategy)
 		require.NotEmpty(t, r.Hunts)
+	}
+	for _, i := range bugs.All() {
+		require.True(t, slices.ContainsFunc(all, func(r Result) bool { return r.Bug == i.Bug }), "%s has no result: see zoobreak zoo --results", i.Bug)
 	}
 }
 
