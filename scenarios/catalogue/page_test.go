@@ -30,7 +30,7 @@ that violates a rule under ordinary faults. Each has a fix, which passes on the 
     zoobreak hunt naive-b13          # finds the failure
     zoobreak hunt naive-b13-fixed    # runs the fix under the same faults
 
-A test generates this page. *Failing seeds* counts failures among the seeds tried. The *smallest plan* is the result of shrinking, and you can
+A test generates this page. *Failing seeds* counts failures among the seeds tried, in an earlier build, so your count can differ. The *smallest plan* is the result of shrinking, and you can
 [replay it](naive-reports.md).
 
 `
