@@ -20,6 +20,9 @@ RACE_TESTS = DoctorFindsNothingWithoutALeak ALongBuildIsAFewLinesOfALog WithoutT
 REBUILD_FILES = $(shell grep -rlF --include='*_test.go' slowtest.Rebuilds .)
 REBUILD_TESTS = $(shell awk -F '[^A-Za-z0-9_]' '/^func Test/ {name = $$2} /slowtest\.Rebuilds/ {print name}' $(REBUILD_FILES))
 
+# The tests of zootest that skip themselves in tier A.
+TIER_B_TESTS = AnEngineWhoseCloseFailsGetsANewProcess WorkloadsFindAnEngineThatDoesNotSync AStoreOutsideItsServerCannotShowALostWrite
+
 # The maintainers' tools are modules of their own, so that users do not download them.
 TOOLS = internal/repo/tidy internal/repo/mutants bench
 
@@ -115,7 +118,7 @@ ARM64 = ./internal/host/... ./internal/repo/pins
 # Flags for make verdicts, such as VERDICTS='-run TierB -programs 7,20..29 -show'.
 VERDICTS =
 
-.PHONY: arm64 arm64-vet verdicts changed bin/zoobreak last-release dist java java-library examples-tier-b examples-maven example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc tier-c slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-calls bench-large bench-raft bench-recipes bench-reported bench-loop bench-snapshots zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: arm64 arm64-vet verdicts changed bin/zoobreak last-release dist java java-library examples-tier-b examples-maven example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-kazoo bench-curator bench-large bench-raft bench-recipes bench-reported bench-loop bench-subtle test-tier-b zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -141,6 +144,7 @@ help:
 	@echo '  make zk-suite            run the tests of go-zookeeper/zk against zoobreak serve'
 	@echo 'Longer tests:'
 	@echo '  make test-long           run all tests with all their seeds'
+	@echo '  make test-tier-b         run the tests of zootest that need tier B'
 	@echo '  make controls            check that correct programs pass in tier B; with LONG_TESTS=1, on 300 new seeds'
 	@echo '  make verdicts            check the verdicts of over 1,000 generated tests; needs kazoo, pytest, junit5 and libzookeeper-java'
 	@echo '  make last-release        compare the verdicts and the CPU time of correct tests with $(LAST_RELEASE); needs kazoo, Curator and Redis'
@@ -151,13 +155,12 @@ help:
 	@echo '  make fuzz                compare the checkers with a brute-force search; fuzz lost replies and crash recovery'
 	@echo '  make mutants             mutate the checkers and list the mutants that no test kills (MUTANTS=-help)'
 	@echo '  make recipes             hunt $(SEEDS) seeds of each recipe; resumes until you remove zoobreak-out/recipes'
-	@echo '  make soak                run test-long, race-long, soak-builds, tier-c, grpc, readme-exact, installing and hours of seeds'
+	@echo '  make soak                run test-long, race-long, soak-builds, grpc, readme-exact, installing and hours of seeds'
 	@echo '  make soak-builds         test with $(OLDER); compare digests with it, a race build and arm64 (needs qemu-user)'
 	@echo '  make soak-guests         check that tier B is deterministic over $(GUESTS) runs in each of several settings (GUESTS=20000)'
 	@echo '  make overlay             test tier B on $(RELEASE), or list what another release needs (RELEASE=go1.29rc1)'
 	@echo '  make readme-exact        run the examples of README.md and docs/go-servers.md in tier B'
 	@echo '  make installing          test go install and go get -tool, from a local git URL and a file-based module proxy'
-	@echo '  make tier-c              check that WebAssembly guests under wazero are deterministic'
 	@echo 'Other software:'
 	@echo '  make examples ALL=1      also test the examples that CI leaves out, and that have no plans of real processes'
 	@echo '  make example-plans       replay the committed plans of real processes from a new clone (PLANS=-help); ALL=1 adds those that need Maven'
@@ -173,12 +176,13 @@ help:
 	@echo '  make slurm               run docs/ci/slurm.sh on a one-node cluster (needs root, slurmctld, slurmd, slurm-client and munge)'
 	@echo 'Measurements and pictures:'
 	@echo '  make bench               run the Go benchmarks of the main module'
-	@echo '  make bench-snapshots     compare hunts of real processes with the binary BEFORE; SNAPSHOTS has more flags'
 	@echo '  make bench-loop          compare the time from an edit to a verdict with the checkout BEFORE; LOOP has more flags'
-	@echo '  make bench-calls         compare built-in calls with command lines; CALLS has more flags'
 	@echo '  make bench-raft          hunt the bugs that are planted in a small Raft store; RAFT has more flags'
 	@echo '  make bench-recipes       hunt the mistakes that are planted in recipes on go-zookeeper/zk; RECIPES has more flags'
 	@echo '  make bench-reported      hunt reported bugs of Go, Java and Python libraries; REPORTED has flags and names'
+	@echo '  make bench-subtle        replay the plans of the subtle mistakes, with and without them; needs kazoo 2.10 (SUBTLE=--help)'
+	@echo '  make bench-curator       hunt the mistakes that are planted in a service on Curator (MISTAKES=correct); needs Maven and jq'
+	@echo '  make bench-kazoo         test the correct service on kazoo, or its MISTAKE; needs kazoo and pytest'
 	@echo '  make bench-large         measure the memory and restart time of a server with a million znodes'
 	@echo '  make screenshots         save every page (light, dark, phone, print) and plot in screenshots/'
 
@@ -199,7 +203,10 @@ test-rebuilds:
 test-long:
 	LONG_TESTS=1 $(QUICK) go test -timeout=60m ./...
 	for module in $(TOOLS); do LONG_TESTS=1 $(QUICK) go test -C $$module ./... || exit 1; done
-	LONG_TESTS=1 $(MAKE) controls
+	LONG_TESTS=1 $(MAKE) test-tier-b controls
+
+test-tier-b: bin/zoobreak
+	$(QUICK) bin/zoobreak test --tier B -count=1 -run="^Test($$(echo $(TIER_B_TESTS) | tr ' ' '|'))$$" ./zootest
 
 # The correct programs in tier B, where they are also paused and killed. With LONG_TESTS=1 each runs 300 new seeds.
 controls: bin/zoobreak
@@ -294,9 +301,6 @@ overlay:
 		go test -count=1 -run=ThreadsID ./internal/host/trap/child && \
 		go test -count=1 -failfast -timeout=30m -skip=^TestPort ./sim/exact/overlay || exit 1; done
 
-tier-c:
-	cd internal/repo/wasi && go test -count=1 -v .
-
 check: bin/lint
 	@unformatted=$$(gofmt -l .) || exit 1; if [ -n "$$unformatted" ]; then echo "not gofmt-clean: run gofmt -w on"; echo "$$unformatted"; exit 1; fi
 	go vet ./...
@@ -342,21 +346,13 @@ docs:
 	go test -count=1 ./scenarios/internal/patterns -run=Manual -rewrite
 
 bench:
-	go test -run '^$$' -bench . -benchmem $(BENCH_PACKAGES)
-
-bench-snapshots: bin/zoobreak
-	examples/curator/build.sh
-	go build -C bench -o $(CURDIR)/bin/bench-snapshots ./snapshots
-	bin/bench-snapshots -before '$(BEFORE)' $(SNAPSHOTS)
+	go test -run '^$$' -bench . -benchmem -cpu 1 $(BENCH_PACKAGES)
 
 bench-loop:
 	go run -C bench ./loop -before '$(abspath $(BEFORE))' $(LOOP)
 
 last-release:
 	go run -C bench ./loop -before $(LAST_RELEASE) -rows correct $(LOOP)
-
-bench-calls: bin/zoobreak
-	go run -C bench ./calls -zoobreak $(CURDIR)/bin/zoobreak $(CALLS)
 
 bench-raft: bin/zoobreak
 	go run -C bench ./raft -zoobreak $(CURDIR)/bin/zoobreak $(RAFT)
@@ -369,6 +365,18 @@ bench-recipes: bin/zoobreak
 bench-reported: bin/zoobreak
 	go build -C bench -o $(CURDIR)/bin/bench-reported ./reported
 	bin/bench-reported $(REPORTED)
+
+bench-subtle: bin/zoobreak
+	bench/subtle/hunt.py --zoobreak bin/zoobreak $(or $(SUBTLE),plans)
+
+bench-curator: java-library
+	bench/curator/hunt.sh $(MISTAKES)
+
+# The plan of one mistake must not find the next.
+bench-kazoo: bin/zoobreak
+	rm -rf bench/kazoo/zoobreak-plans
+	cd bench/kazoo && MISTAKE='$(MISTAKE)' ZOOBREAK_BINARY=$(CURDIR)/bin/zoobreak PYTHONPATH=$(CURDIR)/cmd/zoobreak/packages/python \
+		python3 -m pytest -p zoobreak.pytest_plugin
 
 bench-large:
 	go test -count=1 -run '^$$' -bench '^BenchmarkLarge$$' -benchtime 1x -timeout 30m ./cmd/zoobreak -large 1000000
@@ -432,7 +440,7 @@ soak:
 	$(SOAK_FIRE)
 	go run ./cmd/zoobreak soak --seeds 10000 servers observers servers-1 observers-1 servers-5 observers-5 reconfig calls register handovers replication api-wire api-members api-client
 	go run ./cmd/zoobreak soak --seeds 1000 wire wire-reconfig reconnect-storm watch-herd retry-storm
-	$(MAKE) test-long race-long soak-builds tier-c grpc readme-exact installing
+	$(MAKE) test-long race-long soak-builds grpc readme-exact installing
 
 # Every build must give the same digests. Scenarios with guests are left out: their digests depend on the build.
 soak-builds: $(BUILDS)

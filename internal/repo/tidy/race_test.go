@@ -19,7 +19,6 @@ var unraced = map[string]string{
 	"bench/recipes":                             "it runs one command at a time",
 	"bench/recipes/services":                    "it is the input of a benchmark",
 	"bench/reported":                            "it starts no goroutine",
-	"bench/snapshots":                           "it has no tests, and its two goroutines wait for commands",
 	"bench/subtle/services":                     "it is the input of a benchmark",
 	"bench/zookeeper":                           "its tests are about arithmetic",
 	"docs/course/exercises":                     "its tests run it in other builds",
