@@ -22,14 +22,20 @@ func WritesChildren(path string) Option {
 	return writes(scenarios.Write{Path: wire.Path(path), Children: true})
 }
 
+// hasOtherService reports whether the servers of the world are not ZooKeeper's.
+func (h *hunt) hasOtherService() bool {
+	s := h.scenario.Service
+	return s != nil && s.Name != "" && s.Name != scenarios.ZooKeeper().Name
+}
+
 func writes(w scenarios.Write) Option {
 	return func(h *hunt) {
 		h.t.Helper()
 		if err := w.Path.Validate(); err != nil {
 			h.t.Fatalf("zootest: Writes: %s", printable.Line(err.Error()))
 		}
-		if s := h.scenario.Service; s != nil && s.Name != "" && s.Name != scenarios.ZooKeeper().Name {
-			h.t.Fatalf("zootest: Writes needs ZooKeeper, and this world has %s; write from one of its clients", printable.Line(s.Name))
+		if h.hasOtherService() {
+			h.t.Fatalf("zootest: Writes needs ZooKeeper, and this world has %s; write from one of its clients", printable.Line(h.scenario.Service.Name))
 		}
 		checks := &h.scenario.GuestChecks
 		checks.Writes = append(slices.Clip(checks.Writes), w)

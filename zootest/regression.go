@@ -35,6 +35,9 @@ var advice = regression.Advice{
   - Check a property of your own with a Promise, or pass a checker to Judge.`,
 }
 
+// uncheckedWithoutZooKeeper replaces advice.Unchecked, most of which needs an ensemble.
+const uncheckedWithoutZooKeeper = "Give a Cluster a Workload, check a property of your own with a Promise, or pass a checker to Judge."
+
 // completeTest adds to what the options have set.
 func (h *hunt) completeTest() {
 	h.t.Helper()
@@ -45,6 +48,9 @@ func (h *hunt) completeTest() {
 		t.Advice.Restarts = "run this test with zoobreak test"
 	case h.settings.Processes:
 		t.Advice.Restarts = "set World.Kills and World.Pauses"
+	}
+	if h.hasOtherService() {
+		t.Advice.Unchecked = uncheckedWithoutZooKeeper
 	}
 	t.Verbose, t.FaultsOff = h.settings.Verbose, h.faultsOffByFlag
 	t.Open = func(*campaign.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.scenario, h.pool, nil }

@@ -33,6 +33,10 @@ var victims = []testing.InternalTest{
 	{Name: "Broken", F: func(t *testing.T) { Hunt(t, World{Clients: 2, Duration: 3 * time.Second}, unlocked) }},
 	{Name: "Fine", F: func(t *testing.T) { Hunt(t, World{Servers: 1, Clients: 1, Duration: 3 * time.Second}, alone) }},
 	{Name: "Lazy", F: func(t *testing.T) { Hunt(t, World{Clients: 1, Duration: 3 * time.Second}, func(*Process) {}) }},
+	{Name: "IdleCluster", F: func(t *testing.T) {
+		idle := func(p *Process) { <-p.Context().Done() }
+		HuntCluster(t, Cluster{Servers: []Role{{Name: "store", Count: 1, Run: idle}}, Clients: []Role{{Name: "user", Count: 1, Run: idle}}})
+	}},
 	{Name: "Large", F: func(t *testing.T) { Hunt(t, World{Servers: 10}, alone) }},
 	{Name: "Forgetful", F: func(t *testing.T) { Hunt(t, World{Clients: 1}, alone, Accept("ME-beleif", "a slip")) }},
 	{Name: "Forgiven", F: func(t *testing.T) {
@@ -185,6 +189,13 @@ func TestAHuntThatProvesNothingFails(t *testing.T) {
 	require.Contains(t, output, "zootest: 3 runs prove nothing: 3 vacuous, 0 undecided")
 	require.Contains(t, output, "Connect to p.Servers() through p.Dial")
 	require.NotContains(t, output, advice.Unfired)
+}
+
+func TestAClusterThatProvesNothingGetsNoAdviceAboutZooKeeper(t *testing.T) {
+	passed, output := victim(t, t.TempDir(), "^IdleCluster$")
+	require.False(t, passed)
+	require.Contains(t, output, uncheckedWithoutZooKeeper)
+	require.NotContains(t, output, "p.Servers()")
 }
 
 // What is accepted is counted and does not fail the test.
