@@ -24,9 +24,10 @@ func storesOf(p *zootest.Process) func(hclog.Logger) (stores, error) {
 }
 
 // cluster is three servers and two clients. With local, servers answer reads from their own copy.
+// The disks are like ext4, because the file store syncs a snapshot's files, but not the directory that names them.
 func cluster(local bool) zootest.Cluster {
 	return zootest.Cluster{
-		Servers: []zootest.Role{{Name: "raft", Count: servers, Disk: guest.Exact, Run: func(p *zootest.Process) {
+		Servers: []zootest.Role{{Name: "raft", Count: servers, Disk: guest.Exact, SyncCommitsName: guest.Exact, Run: func(p *zootest.Process) {
 			serve(&server{p: p, members: p.HostsOf("raft"), open: storesOf(p), local: local})
 		}}},
 		Clients: []zootest.Role{{Name: "client", Count: 2, Run: func(p *zootest.Process) {
