@@ -196,8 +196,8 @@ var reported = []benchCase{
 var newest = []benchCase{
 	{name: "slow-handshake", want: slowHandshake.patterns, affected: at(goZK, "TestProtectedCreate", doubleCreate)},
 	{name: "double-create", want: doubleCreate.patterns, affected: at(goZK, "TestProtectedCreate", slowHandshake)},
-	{name: "lock-leaves-node", want: lockOrphan.patterns, affected: at(goZK, "TestLock", lostCreate)},
-	{name: "lost-create", want: lostCreate.patterns, affected: at(goZK, "TestLock", lockOrphan)},
+	{name: "lock-leaves-node", want: lockOrphan.patterns, affected: at(goZK, "TestLock", lostCreate, staleGrant)},
+	{name: "lost-create", want: lostCreate.patterns, affected: at(goZK, "TestLock", lockOrphan, staleGrant)},
 	{name: "queued-call", want: queuedCall.patterns, affected: at(dubbogo, "TestShutdownWithPoller", slowHandshake)},
 	{name: "kvtools-expiry", want: []string{"view-converges: stale data"}, affected: at(kvtools, "TestWatchAcrossSessions")},
 	{name: "gokit-expiry", want: []string{"registered-once: not registered"}, affected: at(goKit, "TestRegisterAcrossSessions")},
@@ -209,4 +209,20 @@ var newest = []benchCase{
 	{name: "treecache-stop", want: stopHangs.patterns, affected: at(prometheus, "TestTreeCache", retryLeak)},
 	{name: "vitess-election", affected: at(vitess, "TestElection", slowHandshake, closeWhileDialing, oldSession)},
 	{name: "vitess-old-session", want: oldSession.patterns, affected: at(vitess, "TestElection", slowHandshake, closeWhileDialing)},
+}
+
+// replays are the tests of DEFECTS.md. Each has its plan inline, and must show its defect.
+var replays = []benchCase{
+	{name: "slow-handshake", want: slowHandshake.patterns, affected: at(goZK, "TestDefectSlowHandshake")},
+	{name: "lock-leaves-node", want: lockOrphan.patterns, affected: at(goZK, "TestDefectLockLeavesNode")},
+	{name: "lost-create", want: lostCreate.patterns, affected: at(goZK, "TestDefectLostCreate")},
+	{name: "queued-call", want: queuedCall.patterns, affected: at(dubbogo, "TestDefectQueuedCall")},
+	{name: "kvtools-expiry", want: []string{"view-converges: stale data"}, affected: at(kvtools, "TestDefectKvtoolsExpiry")},
+	{name: "gokit-expiry", want: []string{"registered-once: not registered"}, affected: at(goKit, "TestDefectGokitExpiry")},
+	{name: "gokit-instancer", want: []string{"view-converges: stale children"}, affected: at(goKit, "TestDefectGokitInstancer")},
+	{name: "vault-retry-leak", want: []string{"goroutine-leak"}, affected: at(vault, "TestDefectVaultRetryLeak")},
+	{name: "treecache-retry-leak", want: retryLeak.patterns, affected: at(prometheus, "TestDefectTreecacheRetryLeak")},
+	{name: "treecache-stop", want: stopHangs.patterns, affected: at(prometheus, "TestDefectTreecacheStop")},
+	{name: "close-while-dialing", want: closeWhileDialing.patterns, affected: at(vitess, "TestDefectCloseWhileDialing")},
+	{name: "vitess-old-session", want: oldSession.patterns, affected: at(vitess, "TestDefectVitessOldSession")},
 }

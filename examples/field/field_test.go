@@ -36,7 +36,7 @@ func testLengths(t *testing.T, dir string) map[string]int {
 
 func TestEveryCaseHasAShortTest(t *testing.T) {
 	t.Parallel()
-	for _, c := range slices.Concat(reported, newest) {
+	for _, c := range slices.Concat(reported, newest, replays) {
 		for _, target := range []target{c.affected, c.fixed} {
 			if target.test == "" {
 				continue
@@ -47,6 +47,36 @@ func TestEveryCaseHasAShortTest(t *testing.T) {
 			if n := testLengths(t, target.release.dir)[target.test]; n == 0 || n > 30 {
 				t.Errorf("%s: %s in %s has %d lines, want 1 to 30", c.name, target.test, target.release.dir, n)
 			}
+		}
+	}
+}
+
+func TestEveryTestHasACase(t *testing.T) {
+	t.Parallel()
+	listed := map[string][]string{} // by folder
+	for _, c := range slices.Concat(reported, newest, replays) {
+		for _, target := range []target{c.affected, c.fixed} {
+			if target.test != "" {
+				listed[target.release.dir] = append(listed[target.release.dir], target.test)
+			}
+		}
+	}
+	for dir, tests := range listed {
+		for name := range testLengths(t, dir) {
+			if strings.HasPrefix(name, "Test") && !slices.Contains(tests, name) {
+				t.Errorf("nothing runs %s in %s; add it to cases.go", name, dir)
+			}
+		}
+	}
+}
+
+func TestAPlanMustShowItsDefect(t *testing.T) {
+	t.Parallel()
+	c := benchCase{name: "x", want: []string{"view-converges"}, affected: at(kvtools, "TestDefect")}
+	for signature, ok := range map[string]bool{"view-converges: stale data": true, "program-stuck: waits in f": false, "": false} {
+		hunt := func(request) (result, error) { return result{signature: signature}, nil }
+		if err := (measurement{hunt: hunt}).printReplays(io.Discard, []benchCase{c}); (err == nil) != ok {
+			t.Errorf("%q: error %v, want none: %v", signature, err, ok)
 		}
 	}
 }

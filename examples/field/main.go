@@ -33,8 +33,8 @@ func run(filter string, seeds, fixedSeeds int, zoobreak, out string) error {
 	if err != nil {
 		return fmt.Errorf("-cases: %w", err)
 	}
-	bugs, releases := matching(reported, names), matching(newest, names)
-	if len(bugs)+len(releases) == 0 {
+	bugs, releases, plans := matching(reported, names), matching(newest, names), matching(replays, names)
+	if len(bugs)+len(releases)+len(plans) == 0 {
 		return fmt.Errorf("-cases: no name in cases.go matches %q", filter)
 	}
 	h := &hunter{binaries: map[release]string{}}
@@ -45,7 +45,7 @@ func run(filter string, seeds, fixedSeeds int, zoobreak, out string) error {
 		return err
 	}
 	m := measurement{hunt: h.hunt, seeds: seeds, fixedSeeds: fixedSeeds}
-	if err := errors.Join(m.printReported(os.Stdout, bugs), m.printNewest(os.Stdout, releases)); err != nil {
+	if err := errors.Join(m.printReported(os.Stdout, bugs), m.printNewest(os.Stdout, releases), m.printReplays(os.Stdout, plans)); err != nil {
 		return fmt.Errorf("%w\nThe logs are in %s", err, h.out)
 	}
 	return nil

@@ -58,6 +58,25 @@ func (m measurement) printNewest(w io.Writer, cases []benchCase) error {
 	return errors.Join(problems...)
 }
 
+// printReplays runs the tests that have a plan. Unlike in a hunt, a miss is an error.
+func (m measurement) printReplays(w io.Writer, cases []benchCase) error {
+	if len(cases) == 0 {
+		return nil
+	}
+	fmt.Fprintln(w)
+	printHeader(w, "plan", "release", "shows its defect")
+	var problems []error
+	for _, c := range cases {
+		s := m.search(c.name+"-plan", c.affected, 1, c.want)
+		if !s.found {
+			problems = append(problems, fmt.Errorf("%s: %s does not show its defect", c.name, c.affected.test))
+		}
+		problems = append(problems, s.problems(c.name+", plan"))
+		printRow(w, c.name, c.affected.release.String(), yesOrNo(s))
+	}
+	return errors.Join(problems...)
+}
+
 func yesOrNo(s search) string {
 	switch {
 	case s.err != nil:

@@ -27,7 +27,7 @@ func TestRegister(t *testing.T) {
 			p.Registered("/services/search")
 			<-p.Context().Done()
 		}
-	}, zootest.Without(fault.Expire))
+	}, zootest.Without(fault.Expire), zootest.LongestOutage(5*time.Second))
 }
 
 // The same through the Registrar, which returns no error.
@@ -42,7 +42,7 @@ func TestRegistrar(t *testing.T) {
 		zk.NewRegistrar(client, zk.Service{Path: "/services", Name: "search", Data: []byte(p.Host())}, logger).Register()
 		p.Registered("/services/search")
 		<-p.Context().Done()
-	}, zootest.Without(fault.Expire))
+	}, zootest.Without(fault.Expire), zootest.LongestOutage(5*time.Second))
 }
 
 // As TestRegister, with a session that may expire.

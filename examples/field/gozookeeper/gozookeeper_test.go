@@ -189,5 +189,5 @@ func TestProtectedCreate(t *testing.T) {
 		}
 		p.Registered("/")
 		<-p.Context().Done()
-	}, zootest.Without(fault.Expire), zootest.FailOnKnownDefects())
+	}, zootest.Without(fault.Expire), zootest.LongestOutage(5*time.Second), zootest.FailOnKnownDefects())
 }

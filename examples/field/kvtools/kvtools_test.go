@@ -44,7 +44,7 @@ func TestWatchTree(t *testing.T) {
 				}
 			}
 		}
-	}, zootest.Writes("/routes/web"), zootest.Without(fault.Expire))
+	}, zootest.Writes("/routes/web"), zootest.Without(fault.Expire), zootest.LongestOutage(5*time.Second))
 }
 
 // A candidate leads until the lock says that it is lost. Each term has a session of its own.

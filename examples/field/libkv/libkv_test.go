@@ -27,25 +27,7 @@ func TestWatch(t *testing.T) {
 				}
 			}
 		}
-	}, zootest.Writes("/config"), zootest.Without(fault.Expire))
-}
-
-// A service follows the values in a directory.
-func TestWatchTree(t *testing.T) {
-	zootest.Hunt(t, zootest.World{Clients: 1, Duration: 5 * time.Second}, func(p *zootest.Process) {
-		kv, err := zookeeper.New(p.Servers(), &store.Config{ConnectionTimeout: 10 * time.Second})
-		if err != nil {
-			return
-		}
-		defer kv.Close()
-		for p.ViewMissing("/routes/web"); p.Running(); time.Sleep(250 * time.Millisecond) {
-			if lists, err := kv.WatchTree("routes", p.Context().Done()); err == nil {
-				for routes := range lists {
-					p.View("/routes/web", routes[0].Value)
-				}
-			}
-		}
-	}, zootest.Writes("/routes/web"), zootest.Without(fault.Expire))
+	}, zootest.Writes("/config"), zootest.Without(fault.Expire), zootest.LongestOutage(5*time.Second))
 }
 
 // A candidate leads until the lock says that it is lost. Each term has a session of its own.
