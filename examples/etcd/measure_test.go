@@ -29,21 +29,27 @@ var (
 
 // runFresh runs a request in a new process, and returns what that process used, from its start to its end.
 func runFresh(t testing.TB, q worker.Request) (*outcome.Outcome, *os.ProcessState) {
-	cmd := exec.Command(os.Args[0], "-test.run=^"+strings.ReplaceAll(q.Scenario, "/", "$/^")+"$", "-test.timeout=0")
-	pool := worker.NewPool(1, func() *exec.Cmd { return cmd })
+	var workers []*exec.Cmd // the pool starts more for the controls of a finding
+	pool := worker.NewPool(1, func() *exec.Cmd {
+		cmd := exec.Command(os.Args[0], "-test.run=^"+strings.ReplaceAll(q.Scenario, "/", "$/^")+"$", "-test.timeout=0")
+		workers = append(workers, cmd)
+		return cmd
+	})
 	out, err := pool.RunFresh(q)
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd.Process.Kill() // its servers need not shut down
+	for _, cmd := range workers {
+		cmd.Process.Kill() // its servers need not shut down
+	}
 	pool.Close()
-	return out, cmd.ProcessState
+	return out, workers[0].ProcessState
 }
 
 // TestThePlansOfTheNewestReleaseShowTheirFindings fails when an upgrade of etcd has fixed one of the bugs in README.md.
 func TestThePlansOfTheNewestReleaseShowTheirFindings(t *testing.T) {
 	needTierB(t)
-	for _, name := range []string{"progress-overtaken", "empty-store-hashes", "lost-configuration", "put-twice"} {
+	for _, name := range []string{"progress-overtaken", "empty-store-hashes", "lost-configuration", "put-twice", "old-database"} {
 		r, err := campaign.LoadRepro(filepath.Join("releases", name+".json"))
 		if err != nil {
 			t.Fatal(err)
