@@ -1,5 +1,6 @@
 // Command exampleplans replays the committed plans of real processes in examples, from a new clone in another folder.
 // Each must show the signature that it records, or under Maven its rule. Those whose packages are not installed are listed.
+// A scenario file that has no plan gets one run without faults.
 //
 // Owns: how each plan is run, and what it needs.
 //

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -14,7 +15,7 @@ import (
 func main() {
 	binary := flag.String("binary", "bin/zoobreak", "the `file` of zoobreak")
 	releases := flag.String("releases", "/opt/examples", "the `folder` of the releases that Debian lacks, such as postgresql-12.3")
-	only := flag.String("run", "", "replay only the plans whose path matches this `regexp`")
+	only := flag.String("run", "", "run only the plans and scenario files whose path matches this `regexp`")
 	withMaven := flag.Bool("maven", false, "also replay the plans of Maven projects, which need the installed Java library")
 	flag.Parse()
 	if err := run(*binary, *releases, *only, *withMaven); err != nil {
@@ -49,35 +50,57 @@ func run(binary, releases, only string, withMaven bool) error {
 	return r.replayAll(selected)
 }
 
-func (r replayer) replayAll(selected *regexp.Regexp) error {
+// job is the replay of a plan, or the run of a scenario file.
+type job struct {
+	file string // below examples
+	example
+	do func() error // nil for the plan of a Go test
+}
+
+func (r replayer) jobs() (all []job, err error) {
 	plans, err := plansIn(r.examples)
+	for _, p := range plans {
+		e, _ := exampleOf(p.file) // a test checks that it has one
+		j := job{file: p.file, example: e}
+		if p.Package == "" {
+			j.do = func() error { return r.replay(p, e) }
+		}
+		all = append(all, j)
+	}
+	for _, e := range unplanned {
+		all = append(all, job{path.Join(e.dir, e.program), e, func() error { return r.runWithoutFaults(e) }})
+	}
+	return all, err
+}
+
+func (r replayer) replayAll(selected *regexp.Regexp) error {
+	jobs, err := r.jobs()
 	if err != nil {
 		return err
 	}
-	var reproduced, failed int
+	var passed, failed int
 	var leftOut []string
-	for _, p := range plans {
-		if !selected.MatchString(p.file) {
+	for _, j := range jobs {
+		if !selected.MatchString(j.file) {
 			continue
 		}
-		e, _ := exampleOf(p.file) // a test checks that it has one
-		if p.Package != "" {
-			leftOut = append(leftOut, p.file+": its Go test runs it")
-		} else if missing := r.missing(e); len(missing) > 0 {
-			leftOut = append(leftOut, p.file+": needs "+strings.Join(missing, ", "))
-		} else if err := r.replay(p, e); err != nil {
+		if j.do == nil {
+			leftOut = append(leftOut, j.file+": its Go test runs it")
+		} else if missing := r.missing(j.example); len(missing) > 0 {
+			leftOut = append(leftOut, j.file+": needs "+strings.Join(missing, ", "))
+		} else if err := j.do(); err != nil {
 			failed++
-			fmt.Printf("FAIL      %s: %v\n", p.file, err)
+			fmt.Printf("FAIL      %s: %v\n", j.file, err)
 		} else {
-			reproduced++
-			fmt.Println("ok       ", p.file)
+			passed++
+			fmt.Println("ok       ", j.file)
 		}
 	}
 	for _, line := range leftOut {
 		fmt.Println("left out ", line)
 	}
-	summary := fmt.Sprintf("%d reproduced, %d did not, %d left out", reproduced, failed, len(leftOut))
-	if failed > 0 || reproduced == 0 {
+	summary := fmt.Sprintf("%d ok, %d failed, %d left out", passed, failed, len(leftOut))
+	if failed > 0 || passed == 0 {
 		return errors.New(summary)
 	}
 	fmt.Println(summary)

@@ -2,7 +2,9 @@ package main
 
 import (
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -31,6 +33,23 @@ func TestEachPlanHasItsSignatureAndARow(t *testing.T) {
 	for _, e := range examples {
 		assert.True(t, used[e.dir+"/"+e.plans], "no plan uses the row of %s/%s", e.dir, e.plans)
 	}
+}
+
+func TestSomethingRunsEachScenarioFile(t *testing.T) {
+	const dir = "../../../examples"
+	// CI runs the first two, and the Maven tests of their folders run the others.
+	run := []string{"tests/node/store.yaml", "wallet/wallet.yaml", "bookkeeper/bookkeeper.yaml", "helix/helix.yaml", "kafka/kafka.yaml"}
+	jobs, err := replayer{examples: dir}.jobs()
+	require.NoError(t, err)
+	for _, j := range jobs {
+		if path.Ext(j.program) == ".yaml" {
+			run = append(run, path.Join(j.dir, j.program))
+		}
+	}
+	committed, err := filesIn(os.DirFS(dir), ".yaml")
+	require.NoError(t, err)
+	slices.Sort(run)
+	assert.ElementsMatch(t, committed, slices.Compact(run), "a scenario file needs a plan, or a row in unplanned")
 }
 
 func TestAnotherFailureIsNoReproduction(t *testing.T) {

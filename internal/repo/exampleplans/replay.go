@@ -109,10 +109,7 @@ func (r replayer) replay(p plan, e example) error {
 	}
 	if e.prints != "" {
 		out, _ := r.command(e, r.binary, "run", e.program, "--plan", file, "--output").CombinedOutput()
-		if !bytes.Contains(out, []byte(e.prints)) {
-			return fmt.Errorf("its output lacks %q", e.prints)
-		}
-		return nil
+		return contains(out, e.prints)
 	}
 	c := r.command(e, r.binary, "replay", file, "--no-neighbors", "--json")
 	if e.program != "" {
@@ -121,6 +118,28 @@ func (r replayer) replay(p plan, e example) error {
 	c.Stderr = os.Stderr // its notes name the installed files that differ
 	out, _ := c.Output() // any finding gives exit code 1, so only the output can tell
 	return shows(out, p.Signature)
+}
+
+// runWithoutFaults returns an error unless the scenario file of e passes, or else prints what its row says.
+func (r replayer) runWithoutFaults(e example) error {
+	if err := r.prepare(e); err != nil {
+		return err
+	}
+	out, err := r.command(e, r.binary, "run", e.program, "--seed", "1", "--no-faults").CombinedOutput()
+	if e.prints != "" {
+		return contains(out, e.prints)
+	}
+	if err != nil {
+		return fmt.Errorf("%w:\n%s", err, out)
+	}
+	return nil
+}
+
+func contains(out []byte, text string) error {
+	if !bytes.Contains(out, []byte(text)) {
+		return fmt.Errorf("its output lacks %q", text)
+	}
+	return nil
 }
 
 // shows returns an error unless the run that replay --json has printed has the signature.

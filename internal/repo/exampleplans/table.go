@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -25,7 +26,7 @@ type example struct {
 	build  string    // a script to run first
 	edits  []replace // as the example's README describes them
 	edited string    // the file that they change, if it is not the program
-	// prints is set for a plan that passes, and so has no signature. Its output shows the defect.
+	// prints is set if there is no signature: for a plan that passes, or a scenario file that fails. The output shows the defect.
 	prints string
 }
 
@@ -149,6 +150,27 @@ var examples = []example{
 	{dir: "reported/bookkeeper", plans: "zoobreak-plans/*/*/*.json", maven: "test"},
 	{dir: "reported/dubbo", plans: "zoobreak-plans/*/*/*.json", maven: "test"},
 	{dir: "reported/pulsar", plans: "zoobreak-plans/*/*/*.json", maven: "test"},
+}
+
+// unplanned has a row for each scenario file that no plan uses, unless CI or a Maven test runs it.
+var unplanned = slices.Concat(
+	files(example{dir: "clusters/blind", debian: mosquitto + " python3-paho-mqtt"}, "mosquitto"),
+	files(example{dir: "clusters/blind", debian: postgres + " pgbouncer"}, "pgbouncer"),
+	files(example{dir: "clusters/celery", debian: "rabbitmq-server python3-celery"}, "control"),
+	files(example{dir: "curator", debian: curator, build: "./build.sh"}, "barrier", "cache", "children_view", "node_view", "tree_view"),
+	files(example{dir: "curator/workaround", debian: curator, build: "./build.sh"}, "workaround"),
+	files(example{dir: "kazoo", debian: kazoo}, "data_watch", "election", "lock", "tree_cache"),
+	files(example{dir: "kazoo", debian: kazoo, prints: "rule lock-granted ["}, "rwlock"), // its defect needs no fault
+	files(example{dir: "kazoo/workaround", debian: kazoo}, "lock", "wait"),
+)
+
+// files returns a copy of e for each scenario file NAME.yaml.
+func files(e example, names ...string) (all []example) {
+	for _, name := range names {
+		e.program = name + ".yaml"
+		all = append(all, e)
+	}
+	return all
 }
 
 // named is for a plan NAME.plan.json beside its NAME.yaml.
