@@ -29,8 +29,8 @@ TOOLS = internal/repo/tidy internal/repo/mutants bench
 # The example modules that CI builds, besides etcd. The others have large dependencies.
 EXAMPLES = etcd-raft hashicorp-raft memberlist valkeyrie
 
-# The example modules with tests that run only in tier B, besides etcd and those of field. make examples ALL=1 runs them.
-TIER_B_EXAMPLES = hashicorp-raft kubernetes memberlist nats redsync
+# The example modules with tests that run only in tier B, besides etcd and those that make field runs. make examples ALL=1 runs them.
+TIER_B_EXAMPLES = hashicorp-raft kubernetes memberlist nats redsync field/blind
 
 # Settings that save CPU time and change no machine code. Debug information is a sixth of the compile time.
 # They also reach the go commands that tests start. make check runs go vet.
@@ -118,7 +118,7 @@ ARM64 = ./internal/host/... ./internal/repo/pins
 # Flags for make verdicts, such as VERDICTS='-run TierB -programs 7,20..29 -show'.
 VERDICTS =
 
-.PHONY: arm64 arm64-vet verdicts changed bin/zoobreak last-release dist java java-library examples-tier-b examples-maven example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-kazoo bench-curator bench-large bench-raft bench-recipes bench-reported bench-loop bench-subtle test-tier-b zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: arm64 arm64-vet verdicts changed bin/zoobreak last-release dist java java-library examples-tier-b examples-maven examples-pytest example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-kazoo bench-curator bench-large bench-raft bench-recipes bench-reported bench-loop bench-subtle test-tier-b zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -226,13 +226,18 @@ bin/lint:
 examples: bin/lint
 	$(QUICK) $(COUNT_SKIPS) sh -c 'for module in $(EXAMPLES); do (cd examples/$$module && ../../bin/lint ./... && go test -json -short ./...) || exit 1; done'
 ifdef ALL
-	$(MAKE) examples-tier-b examples-maven etcd grpc field other-languages
+	$(MAKE) examples-tier-b examples-maven examples-pytest etcd grpc other-languages field etcd-bugs
 endif
 
-# The tests of field/blind fail by the bugs that they find, so they are only linted.
+# field/blind needs Debian's etcd-server, mosquitto, nats-server and redis-server.
 examples-tier-b: bin/lint bin/zoobreak
-	$(QUICK) sh -ec 'for module in $(TIER_B_EXAMPLES); do (cd examples/$$module && tier_b=$$(../../bin/zoobreak env) && eval "$$tier_b" && ../../bin/lint ./... && go test -count=1 -timeout=60m ./...) || exit 1; done'
-	cd examples/field/blind && tier_b=$$(../../../bin/zoobreak env) && eval "$$tier_b" && ../../../bin/lint ./...
+	$(QUICK) sh -ec 'for module in $(TIER_B_EXAMPLES); do (cd examples/$$module && tier_b=$$($(CURDIR)/bin/zoobreak env) && eval "$$tier_b" && $(CURDIR)/bin/lint ./... && go test -count=1 -timeout=60m ./...) || exit 1; done'
+
+# The wallet has a bug, which its test must find. It runs in a copy, because a failure keeps its plan.
+examples-pytest: bin/zoobreak
+	copy=$$(mktemp -d) && trap 'rm -r "$$copy"' EXIT && cp -R examples/wallet/. "$$copy" && cd "$$copy" && \
+		PATH=$(CURDIR)/bin:$$PATH PYTHONPATH=$(CURDIR)/cmd/zoobreak/packages/python ZOOBREAK_SHRINK=0 \
+		/usr/bin/python3 -B -m pytest -p zoobreak.pytest_plugin | awk '1; /overdrew the wallet/ {found = 1} END {exit !found}'
 
 # The two flaky tests of Curator pass in its next release.
 examples-maven: java-library

@@ -21,7 +21,7 @@ var atomicity = zootest.Promise{ID: "atomicity", Quote: "After a crash a transac
 func TestBadger(t *testing.T) {
 	zootest.HuntCluster(t, zootest.Cluster{
 		Servers: []zootest.Role{{Name: "store", Count: 1, Disk: true, SyncCommitsName: true, Run: storePairs}},
-	}, zootest.Judge(atomicity.Checker()))
+	}, zootest.Judge(atomicity.Checker()), zootest.Expect("atomicity"))
 }
 
 // storePairs writes a small value and a large one, which repeats it, in each transaction.

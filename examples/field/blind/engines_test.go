@@ -30,7 +30,7 @@ func TestGoleveldb(t *testing.T) {
 			}
 			return string(value), err
 		},
-	}})
+	}}, zootest.Expect("service-recovers"))
 }
 
 // With SyncPolicy Always, a committed transaction is durable.
@@ -58,7 +58,7 @@ func TestBuntdb(t *testing.T) {
 			}
 			return value, err
 		},
-	}})
+	}}, zootest.Expect("service-recovers"))
 }
 
 // A queue that syncs after every write delivers each message at least once.
@@ -79,5 +79,5 @@ func TestDiskqueue(t *testing.T) {
 				return "", nil
 			}
 		},
-	}})
+	}}, zootest.Expect("QUEUE-lost"))
 }

@@ -33,7 +33,7 @@ func huntJetStream(t *testing.T, client func(*zootest.Process, nats.JetStreamCon
 			client(p, js)
 		}}},
 		Settle: 2 * time.Minute,
-	}, append(options, zootest.Judge(delivers.Checker()))...)
+	}, append(options, zootest.Judge(delivers.Checker()), zootest.Expect("delivers"))...)
 }
 
 // JetStream does not sync each write, so the bucket itself need not survive a power loss.

@@ -22,7 +22,7 @@ func TestPaho(t *testing.T) {
 		}}},
 		Clients: []zootest.Role{{Name: "chat", Count: 2, Run: chat}},
 		Settle:  2 * time.Minute,
-	}, zootest.Judge(reconnects.Checker()))
+	}, zootest.Judge(reconnects.Checker()), zootest.Expect("reconnects"))
 }
 
 // chat publishes to a topic to which all clients subscribe.

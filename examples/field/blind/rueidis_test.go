@@ -22,7 +22,7 @@ func TestRueidis(t *testing.T) {
 		Servers: []zootest.Role{{Name: "redis", Count: 1, Command: &zootest.Command{Args: []string{"redis-server", "--protected-mode", "no", "--save", ""}}}},
 		Clients: []zootest.Role{{Name: "cache", Count: 1, Run: useCache}},
 		Settle:  2 * time.Minute,
-	}, zootest.Judge(returns.Checker()))
+	}, zootest.Judge(returns.Checker()), zootest.Expect("returns"))
 }
 
 // useCache shares one connection, with the smallest recommended buffer of 256 commands, among 400 goroutines.

@@ -30,5 +30,5 @@ func TestGoKit(t *testing.T) {
 		defer client.Deregister(service)
 		p.Registered(service.Key)
 		<-p.Context().Done()
-	})
+	}, zootest.Expect("registered-once: not registered"))
 }

@@ -28,6 +28,7 @@ const member = `etcd --name etcd${ZOOBREAK_INSTANCE} --data-dir /simdisk/data --
 	--listen-peer-urls http://0.0.0.0:2380 --initial-advertise-peer-urls http://etcd${ZOOBREAK_INSTANCE}:2380
 	--initial-cluster etcd1=http://etcd1:2380,etcd2=http://etcd2:2380,etcd3=http://etcd3:2380`
 
+// No hunt has found this bug, so a few seeds only show that the test still runs.
 func TestLeases(t *testing.T) {
 	zootest.HuntCluster(t, zootest.Cluster{
 		Servers: []zootest.Role{{Name: "etcd", Count: 3, Disk: true, SyncCommitsName: true, Command: &zootest.Command{
@@ -35,7 +36,7 @@ func TestLeases(t *testing.T) {
 			Patterns: []scenarios.Pattern{{Match: `became leader at term (\d+)`, Declare: "leads $1"}, {Match: `became follower`, Declare: "follows"}},
 		}}},
 		Clients: []zootest.Role{{Name: "holder", Count: 3, Run: hold}},
-	}, zootest.Judge(lasts.Checker()))
+	}, zootest.Judge(lasts.Checker()), zootest.Seeds(12))
 }
 
 // hold renews a lease at one member, and takes a new one when it is gone.

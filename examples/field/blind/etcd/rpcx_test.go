@@ -31,5 +31,5 @@ func TestRpcx(t *testing.T) {
 		}
 		p.Registered(key)
 		<-p.Context().Done()
-	})
+	}, zootest.Expect("registered-once: not registered"))
 }
