@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/invariant"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
@@ -36,6 +37,7 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	r.Startup.ServersStartLate, r.Startup.EarlyRoles = s.startsServersLate(p), p.EarlyRoles
 	r.DelayedPackages, r.Roles = p.Packages, s.clientRoles(p)
 	r.Properties = s.awaitedProperties(p)
+	r.AwaitsSilence = private.Of(s).Settings.Strict >= warnings.Level2 && !p.rules().SilenceUnawaited
 	if r.GuestChecks.Converge > 0 && !p.GuestServers { // the test has chosen it for outages of seconds
 		r.GuestChecks.Converge += 2 * r.Backoff
 	}

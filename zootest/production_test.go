@@ -39,7 +39,12 @@ func under(t *testing.T, program func(*Process), clauses ...string) *outcome.Out
 
 func underIn(t *testing.T, w World, program func(*Process), clauses ...string) *outcome.Outcome {
 	t.Helper()
-	s := scenario("faults", w.orDefault(), program)
+	return runWith(t, scenario("faults", w.orDefault(), program), clauses...)
+}
+
+// runWith runs the first plan of a scenario with these faults alone. Each must have an effect.
+func runWith(t *testing.T, s *scenarios.Scenario, clauses ...string) *outcome.Outcome {
+	t.Helper()
 	p := s.Draw(1)
 	p.Faults = nil
 	for _, text := range clauses {

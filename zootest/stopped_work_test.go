@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
@@ -18,18 +19,22 @@ const (
 	expiryCut = "at 3s for 6s cut client 1"
 )
 
-// doubtsOf runs two clients, and returns the subjects of the doubts. It requires that the run passes at level 1.
-func doubtsOf(t *testing.T, program func(*Process, *zk.Conn), faults ...string) (subjects []string) {
+// signaturesAt runs two clients at a level of strict, and returns the signatures of the findings.
+func signaturesAt(t *testing.T, level warnings.Level, program func(*Process, *zk.Conn), faults ...string) (signatures []string) {
 	t.Helper()
-	out := underIn(t, World{Clients: 2}, func(p *Process) { withSession(p, func(conn *zk.Conn) { program(p, conn) }) }, faults...)
-	require.Empty(t, out.Findings())
-	for _, w := range out.Warnings {
-		require.False(t, warnings.Fails(w, warnings.Level1), w.Message)
-		if warnings.IsDoubt(w) {
-			subjects = append(subjects, w.Subject)
-		}
+	s := scenario("faults", World{Clients: 2}.orDefault(), func(p *Process) { withSession(p, func(conn *zk.Conn) { program(p, conn) }) })
+	private.Of(s).Settings.Strict = level
+	for _, f := range runWith(t, s, faults...).Findings() {
+		signatures = append(signatures, f.Signature)
 	}
-	return subjects
+	return signatures
+}
+
+// doubtsOf returns those of level 2. It requires that the run passes at level 1.
+func doubtsOf(t *testing.T, program func(*Process, *zk.Conn), faults ...string) []string {
+	t.Helper()
+	require.Empty(t, signaturesAt(t, warnings.Level1, program, faults...))
+	return signaturesAt(t, warnings.Level2, program, faults...)
 }
 
 func attemptRead(p *Process, conn *zk.Conn) error {
@@ -266,5 +271,38 @@ func TestTurnsAtALockExcuseNoSilenceOfAnotherGoroutine(t *testing.T) {
 			}()
 			takeTurns(p, conn)
 		}, briefCut))
+	}
+}
+
+func TestOnlyLevel2WaitsUntilTheTimeoutOfAProgramEnds(t *testing.T) {
+	const timeout = time.Minute
+	outlasts := func(p *Process) bool {
+		select {
+		case <-p.Context().Done():
+			return false
+		case <-time.After(timeout):
+			return true
+		}
+	}
+	for name, program := range map[string]func(*Process, *zk.Conn){
+		"an open call": func(p *Process, conn *zk.Conn) {
+			attemptRead(p, conn)
+			time.Sleep(time.Second)
+			p.Attempt("read", func() error {
+				if outlasts(p) {
+					return errors.New("nothing came")
+				}
+				return nil
+			})
+		},
+		"a kept lock": atLock(func(p *Process, conn *zk.Conn) {
+			if p.Elapsed() > 3*time.Second && outlasts(p) {
+				panic("the turn has taken too long")
+			}
+			p.Released()
+			conn.Delete("/owner", -1)
+		}),
+	} {
+		require.NotEmpty(t, doubtsOf(t, program), name)
 	}
 }

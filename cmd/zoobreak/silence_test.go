@@ -39,9 +39,11 @@ func TestWhatAPythonServiceDeclaresIsCheckedUntilTheEnd(t *testing.T) {
 			require.NoError(t, os.WriteFile(filepath.Join(l.dir, "p.json"), fmt.Appendf(nil, plan, c.fault, engine.Latest), 0o666))
 			r := l.zoobreak("replay", "--strict", "p.json")
 			require.Zero(t, r.code, r.out+r.err)
+			r = l.zoobreak("replay", "--strict=2", "p.json")
 			if c.says == "" {
-				assert.NotContains(t, r.out+r.err, "may be a bug")
+				assert.Zero(t, r.code, r.out+r.err)
 			} else {
+				assert.Equal(t, 1, r.code)
 				assert.Contains(t, r.out+r.err, c.says)
 			}
 		})

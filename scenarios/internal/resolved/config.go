@@ -29,6 +29,9 @@ type Scenario struct {
 	Kinds            Kinds
 	// GoClients says that the clients are real processes of a Go test.
 	GoClients bool
+	// AwaitsSilence lets a run go on for a call that stays open or has ceased, and for a hold that starves its waiters.
+	// A program's own timeout may then end, so only a test that would fail on those waits for them.
+	AwaitsSilence bool
 	// Roles has the names of the clients' roles.
 	Roles habits.Roles
 	// RoleHosts returns the hosts of each role, and Addresses is where guests find the servers.

@@ -45,7 +45,7 @@ func (w *world) awaitProperties() error {
 func (w *world) remaining(wait *recorded.Wait) time.Duration {
 	log := w.log.Sorted()
 	left := w.scenario.Properties.Remaining(log, *wait, w.now())
-	if left > 0 || w.plan.Rules.SilenceUnawaited {
+	if left > 0 || !w.scenario.AwaitsSilence {
 		return left
 	}
 	if left = silence.RemainingForCalls(log, *wait, w.now()); left > 0 && wait.Decided == 0 {
@@ -56,7 +56,7 @@ func (w *world) remaining(wait *recorded.Wait) time.Duration {
 
 // awaitTurn lets the programs run on while one keeps a lock for much longer than usual, and others wait for it.
 func (w *world) awaitTurn() error {
-	if !w.awaitsProgress() || w.plan.Rules.SilenceUnawaited {
+	if !w.awaitsProgress() || !w.scenario.AwaitsSilence {
 		return nil
 	}
 	start, patience := w.now(), w.stallTime()
