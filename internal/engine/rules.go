@@ -169,6 +169,7 @@ type Rules struct {
 	FixedPropertyTimes   bool // the setting settle gives the properties of real processes no more time, and an absent minority adds a back-off to each recovery
 	SettleHidesExpected  bool // the setting settle also lengthens the time of a rule whose violation the test expects
 	ComputationsSpin     bool // under "checks: all", a short computation that keeps reading the clock is a finding
+	StormsNeedNoSign     bool // an error that is logged many times a second is a retry storm, also without a sign of a retry
 	NoWaitForConsumers   bool // a run does not wait for a consumer that has yet to show itself
 	FewerLogLevels       bool // the line that a signature quotes is chosen without the levels of nginx, pino, .NET and others
 	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage

@@ -145,6 +145,7 @@ func For(engine int) Rules {
 		FixedPropertyTimes:   until(11),
 		SettleHidesExpected:  until(12),
 		ComputationsSpin:     until(12),
+		StormsNeedNoSign:     until(12),
 		NoWaitForConsumers:   until(11),
 		FewerLogLevels:       until(7),
 		CoarseSignatures:     until(6),

@@ -40,14 +40,14 @@ func (j *judge) decideStorms(book ledger) {
 	}
 	for _, x := range j.End.RepeatedErrors {
 		s := j.stormOf(x)
-		if s.isRetry() {
+		f := outcome.Finding{Checker: strictChecker, Rule: string(warnings.RetryStorm), Signature: warnings.Signature(s.warning())}
+		if s.isRetry() || j.reliesOn(s, f) {
 			w := s.warning()
 			w.Level = j.levelOfStorm(x.Shape)
 			book.out.Warn(w)
 			continue
 		}
-		e := &entry{kind: recorded.OwnCheck, process: x.Process, at: x.Noticed, decision: harmless}
-		e.Finding = outcome.Finding{Checker: strictChecker, Rule: string(warnings.RetryStorm), Signature: warnings.Signature(s.warning())}
+		e := &entry{Finding: f, kind: recorded.OwnCheck, process: x.Process, at: x.Noticed, decision: harmless}
 		e.excuse = recorded.Excused{
 			Name: "no-retry", Count: 1, One: "error that was logged many times a second", Many: "errors that were logged many times a second",
 			When: "with no sign of a retry",
@@ -55,6 +55,15 @@ func (j *judge) decideStorms(book ledger) {
 		book.enter(e, j.run.Seed)
 	}
 }
+
+// reliesOn reports whether a stored plan may have shown a storm, or the test expects it. A true one can lack every sign.
+func (j *judge) reliesOn(s storm, f outcome.Finding) bool {
+	f.Class, f.Warning = outcome.Bug, warnings.RetryStorm
+	return (j.run.Rules.StormsNeedNoSign || j.run.Expected.has(f)) && !onlyAnswers(s.RepeatedError)
+}
+
+// onlyAnswers reports whether a server logs an error at the pace of its callers.
+func onlyAnswers(x recorded.RepeatedError) bool { return x.Process < 0 && 2*x.Prompted >= x.Rounds }
 
 // levelOfStorm is Level2 for an error that no incarnation has repeated as its first. Level 1 knows only that one, and a test
 // may have accepted it by its name.
@@ -65,8 +74,7 @@ func (j *judge) levelOfStorm(shape string) warnings.Level {
 			endsBetween := func(f history.Fact) bool {
 				return f.Client == x.Process && earlier.Noticed <= f.At && f.At <= x.Since && held.EndsIncarnation(&f)
 			}
-			onlyAnswers := earlier.Process < 0 && 2*earlier.Prompted >= earlier.Rounds // of a server, which level 1 passes over
-			return earlier.Process == x.Process && !onlyAnswers && !slices.ContainsFunc(j.Facts, endsBetween)
+			return earlier.Process == x.Process && !onlyAnswers(earlier) && !slices.ContainsFunc(j.Facts, endsBetween)
 		}
 		if x.Shape == shape && !slices.ContainsFunc(all[:i], precedes) {
 			return warnings.Lax

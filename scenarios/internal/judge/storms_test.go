@@ -8,6 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 )
@@ -72,4 +74,20 @@ func TestAFurtherStormOfOneIncarnationIsOfLevel2(t *testing.T) {
 	assert.False(t, failsOnSecond(1, warnings.Level1))
 	assert.True(t, failsOnSecond(1, warnings.Level2))
 	assert.True(t, failsOnSecond(2, warnings.Level1))
+}
+
+func TestAStormThatIsStoredOrExpectedNeedsNoSign(t *testing.T) {
+	fails := func(process int, run Run) bool {
+		s := emptyStory()
+		s.log.End.RepeatedErrors = []recorded.RepeatedError{{
+			Process: process, Shape: "no session", Message: "no session", Noticed: clock.Instant(3 * time.Second), Lines: 151, Rounds: 150, Prompted: 150,
+		}}
+		run.Strict = warnings.Level1
+		_, found := s.decide(run).Find("retry-storm: no session")
+		return found
+	}
+	assert.False(t, fails(1, Run{Rules: engine.For(engine.Latest)}))
+	assert.True(t, fails(1, Run{Rules: engine.For(12)}))
+	assert.True(t, fails(1, Run{Expected: func(f outcome.Finding) bool { return f.Rule == "retry-storm" }}))
+	assert.False(t, fails(-1, Run{Rules: engine.For(12)}), "a server that only answers")
 }
