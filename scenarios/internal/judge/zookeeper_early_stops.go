@@ -117,7 +117,7 @@ func (c Controls) quoteOwnFailures(out *outcome.Outcome) {
 		isOwn := func(e recorded.Entry) bool { return e.Signature == f.Signature && slices.Contains(ofCalls, e.Kind) }
 		if slices.ContainsFunc(c.AllRunning.Ledger, isOwn) {
 			out.Warn(history.Warning{
-				Kind: warnings.FindingUnrepeated, Rule: f.Rule, Subject: f.Signature,
+				Kind: warnings.FindingUnrepeated, Level: warnings.Level2, Rule: f.Rule, Subject: f.Signature,
 				Message: "a control run, in which no client was stopped before the others, broke " + f.Rule + ": " + f.Message,
 				Remedy:  "give the test a property, which keeps all clients running, and run more seeds",
 			})
