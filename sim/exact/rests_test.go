@@ -42,7 +42,7 @@ func TestManyReadingsOfTheClockTakeNoTimeBetweenWaits(t *testing.T) {
 	poll(t, "fifo", func(*guest.Process) {
 		start := time.Now()
 		for range 10 {
-			for range 10_000 {
+			for range 1_000_000 {
 				_ = time.Now()
 			}
 			time.Sleep(time.Millisecond)
