@@ -45,7 +45,7 @@ func (t Triager) confirm(f *Found, signature string, earlier *outcome.Outcome) e
 			out, err = t.replayAgain(f, replay, first)
 		}
 		if err != nil {
-			f.endReplays(i)
+			t.endReplays(f, i)
 			return fmt.Errorf("confirming: %w", err)
 		}
 		f.keep(out, signature)
@@ -57,10 +57,11 @@ func (t Triager) confirm(f *Found, signature string, earlier *outcome.Outcome) e
 	return nil
 }
 
-// endReplays counts those that were made before an error. Too few to show the finding do not refute it.
-func (f *Found) endReplays(made int) {
+// endReplays counts those that were made before an error. In a hunt, too few to show the finding do not refute it. A caller of
+// Triage has no other run of the plan, and gets them as they were.
+func (t Triager) endReplays(f *Found, made int) {
 	f.Of = made
-	if f.Reproduced == 0 {
+	if f.Reproduced == 0 && t.first != nil {
 		f.Of, f.Mismatches, f.Outcome = 0, 0, nil
 	}
 }

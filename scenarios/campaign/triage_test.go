@@ -60,6 +60,16 @@ func TestAnInterruptKeepsTheBestPlanSoFar(t *testing.T) {
 	require.Contains(t, f.Notes[0], "stopped early")
 }
 
+func TestACanceledTriageKeepsAReplayThatMissedTheFinding(t *testing.T) {
+	t.Parallel()
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	f, err := campaign.Triager{Pool: newPool(t, 1), Runs: 5, Replays: 2}.Triage(ctx, servers(), servers().Draw(1), "no: such finding")
+	require.NoError(t, err)
+	require.True(t, f.Unconfirmed())
+	require.NotEmpty(t, f.Told().Digest)
+}
+
 func TestAFindingIsAnnouncedBeforeTheHuntGoesOn(t *testing.T) {
 	t.Parallel()
 	cfg, runs := losing(t, 2), 0
