@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -28,7 +29,7 @@ const smallInput = 1 << 20
 // the command. The size of a file cannot decide that: a log takes about twice its size, and one long value many times.
 func tryLargeInput(c *cobra.Command, args []string) error {
 	room := memlimit.Room()
-	if room == math.MaxInt64 || os.Getenv(triedEnv) != "" {
+	if room == math.MaxInt64 || os.Getenv(triedEnv) != "" || slices.ContainsFunc(os.Args, namesDescriptor3) {
 		return nil
 	}
 	input := largestInput(inputsOf(c, args), room/mostCopies)
@@ -51,15 +52,16 @@ func tryLargeInput(c *cobra.Command, args []string) error {
 	return exit{code: child.ProcessState.ExitCode()}
 }
 
+// namesDescriptor3 reports whether an argument, or the value of a flag, is the one file that the child would not inherit.
+func namesDescriptor3(arg string) bool { return strings.HasSuffix(arg, "/fd/3") }
+
 // inputsOf returns the scenario files and histories that a command line names. They need not exist.
 func inputsOf(c *cobra.Command, args []string) (files []string) {
 	for i, arg := range args {
 		if i != 0 && i != c.ArgsLenAtDash() {
 			continue
 		}
-		// The child has another file in place of descriptor 3.
-		isInherited := !slices.Contains([]string{"/dev/fd/3", "/proc/self/fd/3"}, arg)
-		if isScenarioFile(arg) || c.Name() == "check" && isInherited {
+		if isScenarioFile(arg) || c.Name() == "check" {
 			files = append(files, arg)
 		}
 		if isScenarioFile(arg) {

@@ -62,7 +62,9 @@ func TestALargeHistoryThatFitsKeepsItsVerdict(t *testing.T) {
 	comment := "; " + strings.Repeat("x", 5<<20) + "\n"
 	for read, code := range map[string]int{"1": 0, "2": 1} {
 		writeSparse(t, filepath.Join(dir, "a.edn"), comment+calls+read+"}\n", 0)
-		for _, line := range []string{`"$0" check a.edn`, `cat a.edn | "$0" check /dev/stdin`, `"$0" check /dev/fd/3 3<a.edn`} {
+		for _, line := range []string{
+			`"$0" check a.edn`, `cat a.edn | "$0" check /dev/stdin`, `"$0" check /dev/fd/3 3<a.edn`, `cat a.edn | "$0" check /dev/stdin --out=/dev/fd/3 3>copy`,
+		} {
 			r := underMemoryLimit(t, dir, line)
 			assert.Equal(t, code, r.code, "%s: %s", line, r.err)
 		}
