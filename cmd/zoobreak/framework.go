@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/regression"
@@ -75,7 +76,7 @@ func takesPlans(c *cobra.Command, f *testFlags) *cobra.Command {
 			}
 			return run(c, args)
 		}
-		if r := withoutSimulator(f.framework, thisPlatform); r != nil {
+		if r := withoutSimulator(f.framework, thisPlatform, trap.Available); r != nil {
 			return printResult(c, r)
 		}
 		err := internal(os.Setenv(plansEnv, f.folders[0]))

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -14,12 +15,20 @@ import (
 )
 
 // withoutSimulator returns the result of a test on a platform that has none, or nil. No pipeline may be green without having run.
-func withoutSimulator(f framework, platform string) *testResult {
-	if platform == "linux/amd64" || platform == "linux/arm64" || isReal() {
+// Available is asked only on arm64, where tests were skipped before the port, and many kernels have other pages than it needs.
+func withoutSimulator(f framework, platform string, available func() error) *testResult {
+	if platform == "linux/amd64" || isReal() {
+		return nil
+	}
+	why := errors.New("the simulator needs Linux on amd64 or arm64, and this is " + platform)
+	if platform == "linux/arm64" {
+		why = available()
+	}
+	if why == nil {
 		return nil
 	}
 	r, option := &testResult{}, frameworkTerms[f].real
-	r.conclude(testSkipped, "the simulator needs Linux on amd64 or arm64, and this is %s; %s replays saved plans on ordinary processes", platform, option)
+	r.conclude(testSkipped, "%v; %s replays saved plans on ordinary processes", why, option)
 	if os.Getenv("CI") != "" {
 		r.conclude(testBroken, "%s; the test is not skipped, because CI is set", r.Headline)
 	} else if !strings.HasPrefix(platform, "linux/") {
