@@ -70,7 +70,7 @@ func TestMavenRunsTestNgAlone(t *testing.T) {
 	const listeners = "mvn test -Dzoobreak.no-faults -Dtest=ListenersTest -Dlistener='ListenersTest$'"
 	x.expect(settings+"2", 1, "passes-on-retry")
 	x.expect(listeners+"Audit", 1, "a server was left running")
-	for _, listener := range []string{"Docker", "Premise", "Switch"} {
-		x.expect(listeners+listener, 0, "the test has run without the build's ListenersTest")
+	for _, listener := range []string{"Docker", "Premise", "Switch", "Stage"} {
+		x.expect("STAGE=ci "+listeners+listener, 0, "the test has run without the build's ListenersTest")
 	}
 }

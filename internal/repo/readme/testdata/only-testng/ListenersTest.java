@@ -32,6 +32,12 @@ public class ListenersTest {
         public void afterInvocation(IInvokedMethod method, ITestResult result) {}
     }
 
+    public static class Stage implements IInvokedMethodListener {
+        public void beforeInvocation(IInvokedMethod method, ITestResult result) {}
+
+        public void afterInvocation(IInvokedMethod method, ITestResult result) { Assert.assertEquals(System.getenv("STAGE"), "ci"); }
+    }
+
     public static class Audit implements IHookable {
         public void run(IHookCallBack test, ITestResult result) {
             test.runTestMethod(result);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -68,14 +69,14 @@ final class ExistingHunt {
             handover.putExistingTest();
         }
 
-        /** A listener may need what only the build has, such as Docker. An assertion that fails because of one is a true failure. */
+        /** A listener may need what only the build has, such as Docker. Otherwise a failed assertion that it causes is a true failure. */
         Result withSettingsOfBuild() throws IOException, InterruptedException {
             if (hasPlansBefore(FIRST_ENGINE_WITH_GROUPS, test.name())) {
                 runAsItsPlansDid();
             }
             String settings = handover.sinceEngine13();
             Result result = withCompanions();
-            boolean mayLackSetUp = !handover.list(Handover.UNSELECTED).isEmpty();
+            boolean mayLackSetUp = !handover.list(Handover.UNSELECTED).isEmpty() || listenerLacksVariable();
             boolean mayBeHindered = result.isSkipped() || result.cannotPass() && (mayLackSetUp || !result.isOfAssertion());
             if (settings.isEmpty() || !mayBeHindered) {
                 return result;
@@ -83,6 +84,12 @@ final class ExistingHunt {
             handover.removeSinceEngine13();
             doubts.add("the test has run without the build's " + settings + ", because otherwise " + result.headline());
             return better(result, withCompanions());
+        }
+
+        private boolean listenerLacksVariable() {
+            return handover.list(Handover.FURTHER_LISTENERS).stream().map(TestName::load).filter(Optional::isPresent).map(Optional::get)
+                .flatMap(TestName::hierarchy).filter(type -> type.getClassLoader() != null)
+                .anyMatch(type -> VariableReads.of(type, options.env()).findAny().isPresent());
         }
 
         private void runAsItsPlansDid() {
