@@ -107,6 +107,16 @@ def test_a_record_of_the_users_class_is_reported_at_level_2(project):
     assert re.findall(r"test-exception (\S+ \w+)", declared) == ["logged first", "logged-2 own", "logged-2 second"]
 
 
+@pytest.mark.parametrize("factory, event", [("logging.LogRecord", "logged-2"), ("logging.getLogRecordFactory()", "logged")])
+def test_a_record_is_reported_at_level_2_once_the_first_factory_is_dropped(project, factory, event):
+    _, declared = project.client(PROGRAM + f"""
+    def test_it():
+        logging.setLogRecordFactory({factory})
+        log_as_library("later")
+    """)
+    assert re.findall(r"test-exception (\S+)", declared) == [event]
+
+
 def test_a_dropped_job_and_a_listener_of_a_cache_fail_only_at_level_2(project):
     pytest.importorskip("kazoo")
     project.write("test_a.py", PROGRAM + """

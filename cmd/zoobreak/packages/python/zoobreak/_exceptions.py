@@ -59,10 +59,39 @@ def _is_of_user(error: BaseException) -> bool:
     return any(is_users(frame.f_code.co_filename) for frame, _ in traceback.walk_tb(error.__traceback__))
 
 
+class _FirstFactory:
+    """The factory of records with which the test began."""
+
+    def __init__(self) -> None:
+        self.make = logging.getLogRecordFactory()
+        self.was_read = self.was_dropped = False
+        get, replace = logging.getLogRecordFactory, logging.setLogRecordFactory
+
+        @functools.wraps(get)
+        def get_and_note() -> Callable[..., logging.LogRecord]:
+            self.was_read |= not _thread.is_in_hook
+            return get()
+
+        @functools.wraps(replace)
+        def replace_and_note(factory: Callable[..., logging.LogRecord]) -> None:
+            self.was_dropped |= not self.was_read  # a program that has not read it can neither call it nor restore it
+            replace(factory)
+
+        setattr(logging, "getLogRecordFactory", get_and_note)
+        setattr(logging, "setLogRecordFactory", replace_and_note)
+
+    def has_made(self, record: logging.LogRecord, maker: CodeType) -> bool:
+        """Level 1 of strict includes only the records that have come through it. Other code names their class."""
+        names_class = type(record).__name__ in maker.co_names and maker is not getattr(self.make, "__code__", None)
+        if self.was_dropped or names_class:
+            return False
+        return type(record) in (logging.LogRecord, self.make) or logging.getLogRecordFactory() is self.make
+
+
 def watch_log() -> None:
     """pytest drops the log of a pass. The factory of records stays a class, because programs derive their own from it."""
     initialize: Callable[..., None] = logging.LogRecord.__init__
-    factory = logging.getLogRecordFactory()
+    factory = _FirstFactory()
 
     @functools.wraps(initialize)
     def initialize_and_look(self: logging.LogRecord, /, *arguments: object, **keywords: object) -> None:
@@ -72,7 +101,7 @@ def watch_log() -> None:
     setattr(logging.LogRecord, "__init__", initialize_and_look)
 
 
-def _look_at_record(record: logging.LogRecord, maker: CodeType, first_factory: object) -> None:
+def _look_at_record(record: logging.LogRecord, maker: CodeType, first_factory: _FirstFactory) -> None:
     """What the user's own code logs it has handled, unless that is an assertion."""
     error = record.exc_info[1] if isinstance(record.exc_info, tuple) and len(record.exc_info) == 3 else None
     if not isinstance(error, BaseException) or not (record.name == "asyncio" or _is_of_user(error)):
@@ -80,17 +109,10 @@ def _look_at_record(record: logging.LogRecord, maker: CodeType, first_factory: o
     if isinstance(error, AssertionError) or not is_users(record.pathname):
         heading = record.msg if isinstance(record.msg, str) else ""  # any other object is formatted only if a handler wants it
         heading = heading.partition("\n")[0]
-        if _is_from(first_factory, record, maker):
+        if first_factory.has_made(record, maker):
             report("logged", error, heading)
         else:
             report("logged-2", error, heading, aside=True)
-
-
-def _is_from(first_factory: object, record: logging.LogRecord, maker: CodeType) -> bool:
-    """Level 1 of strict includes only the records that have come through the first factory. Other code names their class."""
-    if type(record).__name__ in maker.co_names and maker is not getattr(first_factory, "__code__", None):
-        return False
-    return type(record) in (logging.LogRecord, first_factory) or logging.getLogRecordFactory() is first_factory
 
 
 # The ids of the futures whose exceptions are unread, each with whether concurrent.futures.wait has looked at it.
