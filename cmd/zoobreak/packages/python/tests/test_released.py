@@ -59,6 +59,27 @@ def test_a_client_gets_an_argument_that_is_computed_from_a_variable(project):
     assert "1 passed" in project.hunt(QUOTA_KB="4").stdout
 
 
+@pytest.mark.parametrize("conftest", [
+    "def pytest_configure(): shutil.rmtree('results'); os.mkdir('results')",
+    "def pytest_configure(): open('results/log', 'w').close()",
+    "def pytest_configure(): os.system(': > results/log')",
+    "atexit.register(shutil.rmtree, 'results')",
+])
+def test_a_second_collection_changes_no_file(project, conftest):
+    project.write("results/log", "")
+    project.write("conftest.py", "import atexit, shutil\n" + conftest)
+    project.write("test_a.py", """
+        def test_writes(): print("kept", file=open("results/log", "a"), flush=True)
+
+        @pytest.mark.zoobreak(ensemble=False)
+        @pytest.mark.parametrize("name", ["QUOTA_KB"])
+        def test_it(name): pass
+
+        def test_reads(): assert open("results/log").read() == "kept\\n"
+    """)
+    assert "3 passed" in project.hunt(QUOTA_KB="4").stdout
+
+
 def test_the_hooks_of_a_session_run_once(project):
     project.write("conftest.py", "def pytest_sessionfinish(): print('finished', file=open('sessions', 'a'))")
     project.write("test_a.py", """

@@ -109,8 +109,7 @@ class Inner:
     def pytest_runtestloop(self, session: pytest.Session) -> None:
         if session.testsfailed and not self.collected:  # pytest reports why it could not import the module
             return
-        if _variables.answer(self.collected):
-            return
+        _variables.answer(self.collected, self.exit)
         try:
             item = _decided.select(session.config, self.collected)
             simulated = [text for text in ("/simhost/", os.environ.get("ZOOKEEPER"), *self.variables(item)) if text]

@@ -1,20 +1,24 @@
 """Finds out what the arguments of a test would be without the user's variables, which a client lacks.
 
 An argument can be computed from a variable in any way, so only a second collection can show that it depends on one. That is made
-once for a file, and only if the user's code names a variable that is set.
+once for a file, and only if the user's code names a variable that is set. It runs outside the simulator, beside the user's own
+pytest, so it must change nothing.
 """
 from __future__ import annotations
 
+import itertools
 import json
 import os
 import re
 import subprocess
 import sys
 import tempfile
-from collections.abc import Collection
+import traceback
+from collections.abc import Callable, Collection
 from functools import lru_cache
 from pathlib import Path
 from types import ModuleType
+from typing import Any, NoReturn
 
 import pytest
 
@@ -26,6 +30,10 @@ ANSWER = "ZOOBREAK_ARGUMENTS_FILE"  # where the pytest that only collects writes
 MAX_SECONDS = 120
 # Clients have these too, except for the shell's "_", which is a common text.
 SHARED = re.compile(r"_|PATH|HOME|LD_LIBRARY_PATH|JAVA_HOME|CLASSPATH|VIRTUAL_ENV|TZ|(PYTHON|PYENV_|PYTEST_|ZOOBREAK_).*")
+
+# The audit events that change files, or reach other processes.
+EFFECTS = re.compile(r"os\.(ch(mod|own)|exec|fork|forkpty|kill|killpg|link|mkdir|posix_spawn|remove|rename|rmdir|symlink|system)"
+                     r"|os\.(truncate|utime)|subprocess\.Popen|socket\.(connect|sendto|sendmsg)|sqlite3\.connect")
 
 
 def sums_without_variables(item: pytest.Item, passed_on: Collection[str]) -> dict[str, str]:
@@ -62,7 +70,7 @@ def _collect(command: tuple[str, ...], cwd: Path, lacking: tuple[str, ...]) -> d
     env = {name: value for name, value in os.environ.items() if name not in (*lacking, "PYTEST_ADDOPTS")}  # the command has those
     with tempfile.NamedTemporaryFile() as file:
         try:
-            subprocess.run(command, cwd=cwd, env={**env, ANSWER: file.name}, timeout=MAX_SECONDS,
+            subprocess.run(command, cwd=cwd, env={**env, ANSWER: file.name, "PYTHONDONTWRITEBYTECODE": "1"}, timeout=MAX_SECONDS,
                            stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
             sums: dict[str, dict[str, str]] = json.load(file)
         except (subprocess.TimeoutExpired, ValueError):  # each client then keeps its own arguments, with a warning
@@ -70,8 +78,28 @@ def _collect(command: tuple[str, ...], cwd: Path, lacking: tuple[str, ...]) -> d
     return sums
 
 
-def answer(collected: list[pytest.Item]) -> bool:
-    """Reports whether this pytest was started only to write the sums."""
+def forbid_effects() -> None:
+    """Makes the pytest that only collects end without an answer, before the user's code can change anything."""
+    if ANSWER not in os.environ:
+        return
+    end = os._exit
+
+    def end_at_effect(event: str, arguments: tuple[Any, ...]) -> None:
+        writes = event == "open" and isinstance(arguments[0], (str, bytes, os.PathLike)) and arguments[2] & (os.O_WRONLY | os.O_RDWR)
+        if (writes or EFFECTS.fullmatch(event)) and _is_called_by_user():
+            end(1)
+
+    sys.addaudithook(end_at_effect)
+
+
+def _is_called_by_user() -> bool:
+    """What a library does when it is imported is its own business."""
+    files = (frame.f_code.co_filename for frame, _ in traceback.walk_stack(sys._getframe()))
+    return any(is_users(file) for file in itertools.takewhile(lambda file: not file.startswith("<frozen importlib"), files))
+
+
+def answer(collected: list[pytest.Item], end: Callable[[int], NoReturn]) -> None:
+    """Ends a pytest that was started only to write the sums, without its exit handlers."""
     if ANSWER in os.environ:
         Path(os.environ[ANSWER]).write_text(json.dumps({name_of(item): sums_of(item) for item in collected}))
-    return ANSWER in os.environ
+        end(0)

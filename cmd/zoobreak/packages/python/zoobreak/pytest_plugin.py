@@ -82,6 +82,7 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
     pluginmanager.register(_setting_options.SettingOptions(parser, pluginmanager), _setting_options.PLUGIN)
     if "ZOOBREAK_INSTANCE" in os.environ:  # this hook is the first, and pytest has not begun to capture
         keep_descriptors()
+    _variables.forbid_effects()
     group = parser.getgroup("zoobreak")
     group.addoption("--zoobreak-plan", metavar="FILE", help="run only this plan, in the test that it belongs to")
     group.addoption("--zoobreak-real", action="store_true", help="replay saved plans on ordinary processes, without isolation; no seeds")
