@@ -91,7 +91,7 @@ func (s *Scenario) LimitRestarts(p *Plan) {
 	for s.admitIncarnations(p) != nil {
 		var restarts, timed []int
 		for i, c := range p.Faults {
-			if !crashes(c) && !slices.ContainsFunc(c.Parts(), crashes) && !slices.Contains(defaults.DiskErrorKinds, c.Kind) {
+			if !crashes(c) && !slices.ContainsFunc(defaults.StopParts(c), crashes) && !slices.Contains(defaults.DiskErrorKinds, c.Kind) {
 				continue
 			}
 			if restarts = append(restarts, i); !c.AtCrashPoint() {
@@ -132,7 +132,7 @@ func (s *Scenario) incarnations(p *Plan, k *resolved.Kind) (n int) {
 		n = servers*(1+sim.MaxRestarts) + 1 // and the probe
 	}
 	for _, c := range p.Faults {
-		for _, part := range c.Parts() {
+		for _, part := range defaults.StopParts(c) {
 			if crashes(part) && part.Who.Kind == "rivals" {
 				n += clients
 			} else if crashes(part) {

@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -22,7 +23,7 @@ func (w *World) sent(from, to *simnet.Host) {
 
 // comesWithReply reports whether a clause resets the connections of the client whose reply has triggered it.
 func comesWithReply(c fault.Clause, it fault.End) bool {
-	resets := c.Kind == fault.Reset || slices.Contains(c.Parts(), fault.Clause{Kind: fault.Reset, Who: fault.It()})
+	resets := c.Kind == fault.Reset || slices.Contains(defaults.StopParts(c), fault.Clause{Kind: fault.Reset, Who: fault.It()})
 	return resets && c.On == fault.OnReply && (c.Who == fault.It() || c.Who == fault.Client(it.Index))
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -16,7 +17,7 @@ import (
 func (w *World) stop(o order) (lift func(), ok bool) {
 	w.began(o)
 	var own, later []fault.Clause
-	for _, p := range o.Parts() {
+	for _, p := range defaults.StopParts(o.Clause) {
 		switch isOwn := p.Who == fault.It() || p.Who == fault.Servers(); {
 		case p.Kind == fault.SlowLink, isOwn && p.Kind == fault.Pause && o.On == fault.OnReply:
 			w.beginPart(o, p)

@@ -206,8 +206,8 @@ func (i Info) admitParams(c Clause) error {
 func (c Clause) NeedsOwnClient() bool {
 	i, _ := Describe(c.Kind)
 	e, _ := event(c.On)
-	for _, p := range c.Parts() {
-		part, _ := Describe(p.Kind)
+	for _, k := range c.partKinds() {
+		part, _ := Describe(k)
 		i.Can |= part.Can & Own
 	}
 	return i.Can&Own != 0 && (c.Who.Kind == "client" || c.Who.Kind == "it" && (e.By == AClient || c.Of.Kind == "client"))

@@ -5,26 +5,16 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
-
-	"github.com/zoobreak/zoobreak/clock"
 )
 
 // Stop catches a client at a step of its ZooKeeper requests, and does several things to it and to its rivals. Its parts are
 // ordinary faults, which Clause.With, Rival and Rivals name. They have no triggers of their own, so they cannot drift apart.
 const Stop Kind = "stop"
 
-// The kinds that can be parts of a Stop, in the order in which parts of one instant begin.
+// The kinds that can be parts of a Stop.
 var (
 	rivalParts = []Kind{Pause, Expire, Reset, Cut, Kill, Restart}
 	ownParts   = append([]Kind{SlowLink, SlowDisk}, rivalParts...)
-)
-
-const (
-	// oneMessage is the length of a slow link that is to delay only what is sent at its first instant.
-	oneMessage = clock.Span(time.Microsecond)
-	// untilLogged is long enough for a write to reach the disks of the servers.
-	untilLogged = clock.Span(20 * time.Millisecond)
 )
 
 func kindsIn(list string) (all []Kind) {
@@ -34,46 +24,15 @@ func kindsIn(list string) (all []Kind) {
 	return all
 }
 
-// Parts returns the faults of which a Stop consists, and nothing for another kind. The At of each says how long after the
-// trigger it begins. Its Who is It, Servers, or has the kind "rival" or "rivals".
-func (c Clause) Parts() (all []Clause) {
-	if c.Kind != Stop {
-		return nil
-	}
-	add := func(list string, who Who, at clock.Span) {
-		named := kindsIn(list)
-		for _, k := range ownParts {
-			if slices.Contains(named, k) {
-				all = append(all, c.part(Clause{Kind: k, Who: who, At: at}))
-			}
-		}
-	}
-	add(c.With, It(), 0)
-	add(c.Rival, Who{Kind: "rival"}, c.After)
-	add(c.Rivals, Who{Kind: "rivals"}, c.After)
-	return all
-}
-
-// part gives a part its times.
-func (c Clause) part(p Clause) Clause {
-	switch p.Kind {
-	case Pause, Cut, Kill:
-		p.For = c.For
-	case SlowLink:
-		p.For, p.Extra = oneMessage, c.For
-	case SlowDisk:
-		p.Who, p.For, p.Extra = Servers(), c.For, c.For
-	case Reset:
-		if p.Who == It() && slices.Contains(kindsIn(c.With), SlowDisk) {
-			p.At = untilLogged
-		}
-	}
-	return p
+// partKinds returns the kinds of all parts of a Stop.
+func (c Clause) partKinds() []Kind {
+	all := slices.Concat(kindsIn(c.With), kindsIn(c.Rival), kindsIn(c.Rivals))
+	return slices.DeleteFunc(all, func(k Kind) bool { return !slices.Contains(ownParts, k) })
 }
 
 // needsTime reports whether a Stop has a part that lasts.
 func (c Clause) needsTime() bool {
-	return slices.ContainsFunc(c.Parts(), func(p Clause) bool { return p.Kind != Expire && p.Kind != Reset && p.Kind != Restart })
+	return slices.ContainsFunc(c.partKinds(), func(k Kind) bool { return k != Expire && k != Reset && k != Restart })
 }
 
 func (c Clause) validateStop() error {

@@ -14,7 +14,7 @@
 //
 // Does not own: drawing the faults (scenarios/internal/patterns), or executing them (sim).
 //
-// May import: clock, history, wire, sim/fault, internal/host/machine/socket.
+// May import: clock, history, wire, sim/fault, internal/defaults, internal/host/machine/socket.
 //
 // Start reading at: Observer.
 package caveats

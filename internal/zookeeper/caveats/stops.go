@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -16,7 +17,7 @@ func isStopTarget(target string) bool { return strings.HasPrefix(target, stopTar
 
 // resetsAtOnce reports whether a fault breaks the connections of its target at the very event that it waits for.
 func resetsAtOnce(c fault.Clause) bool {
-	return c.Kind == fault.Reset || slices.Contains(c.Parts(), fault.Clause{Kind: fault.Reset, Who: fault.It()})
+	return c.Kind == fault.Reset || slices.Contains(defaults.StopParts(c), fault.Clause{Kind: fault.Reset, Who: fault.It()})
 }
 
 func (p Pairs) addStops(ledger fault.Ledger) {
@@ -28,7 +29,7 @@ func (p Pairs) addStops(ledger fault.Ledger) {
 		if s.class != "" {
 			s.recovery = ""
 		}
-		for _, part := range e.Clause.Parts() {
+		for _, part := range defaults.StopParts(e.Clause) {
 			caveat := string(part.Kind)
 			if part.Who != fault.It() && part.Who != fault.Servers() {
 				caveat = "rival " + caveat

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -48,7 +49,7 @@ func (l Limits) apply(c fault.Clause) (_ fault.Clause, possible bool) {
 
 // lastPart returns how long after its trigger the last part of a stop begins.
 func lastPart(c fault.Clause) (after clock.Span) {
-	for _, p := range c.Parts() {
+	for _, p := range defaults.StopParts(c) {
 		after = max(after, p.At)
 	}
 	return after
@@ -75,7 +76,7 @@ func (g Gate) Pass(seed uint64, faults []fault.Clause) []fault.Clause {
 
 func (g Gate) allows(c fault.Clause) bool {
 	isExcluded := func(c fault.Clause) bool { return slices.Contains(g.Excluded, c.Kind) }
-	if isExcluded(c) || slices.ContainsFunc(c.Parts(), isExcluded) {
+	if isExcluded(c) || slices.ContainsFunc(defaults.StopParts(c), isExcluded) {
 		return false
 	}
 	if slices.Contains(g.Kinds, c.Kind) || slices.Contains(g.Actions, c.Kind) {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -293,7 +294,7 @@ func (s *stopper) occupy(c fault.Clause, at clock.Span) {
 func feltFor(c fault.Clause) clock.Span {
 	const reconnect = clock.Span(300 * time.Millisecond)
 	length := c.For
-	for _, p := range c.Parts() {
+	for _, p := range defaults.StopParts(c) {
 		length = max(length, p.At+p.For)
 	}
 	return length + reconnect

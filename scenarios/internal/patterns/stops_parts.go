@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -113,7 +114,7 @@ func (s *stopper) open(key rng.Key, w window) fault.Clause {
 // hasPart reports whether any of the kinds happens to the stopped client.
 func hasPart(c fault.Clause, kinds ...fault.Kind) bool {
 	c.Rival, c.Rivals = "", ""
-	return slices.ContainsFunc(c.Parts(), func(p fault.Clause) bool {
+	return slices.ContainsFunc(defaults.StopParts(c), func(p fault.Clause) bool {
 		return slices.Contains(kinds, p.Kind)
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -36,7 +37,7 @@ func kindsOfParts(s *System) map[fault.Kind]bool {
 	kinds := map[fault.Kind]bool{}
 	for seed := range uint64(200) {
 		for _, c := range s.DrawAlone(seed, Stops).Faults {
-			for _, p := range c.Parts() {
+			for _, p := range defaults.StopParts(c) {
 				kinds[p.Kind] = true
 			}
 		}
@@ -73,7 +74,7 @@ func TestEachPartOfAStopKeepsTheLimitsOfItsTest(t *testing.T) {
 		require.Equal(t, passed, g.Pass(seed, passed))
 		for _, c := range passed {
 			require.NoError(t, c.Validate())
-			for _, p := range c.Parts() {
+			for _, p := range defaults.StopParts(c) {
 				require.NotEqual(t, excluded, p.Kind)
 				require.LessOrEqual(t, c.Before+p.At, g.Until, c)
 				require.LessOrEqual(t, max(p.For, p.Extra), g.LongestOutage, c)
