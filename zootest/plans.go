@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
@@ -52,7 +53,7 @@ func (h *hunt) tellAlone(x regression.Plan) {
 		}
 	case campaign.Drifted:
 		h.warnOfDrift(1, 1)
-	case campaign.Foreign:
+	case engine.Foreign:
 		h.t.Skip("zootest: the plan is of another architecture, and shows nothing here")
 	}
 }
@@ -149,7 +150,7 @@ func (h *hunt) tell(x regression.Plan) {
 	case campaign.Drifted:
 		h.t.Log(printable.Sprintf("%s: drifted: %s. It tests nothing now. To look for another plan with the same failure: %s", x.File, x.Says, plansCommand("--refresh")))
 		h.annotate("warning", "zootest: a saved plan has drifted", x.File+": "+x.Says)
-	case campaign.Foreign:
+	case engine.Foreign:
 		h.t.Log(printable.Sprintf("%s: foreign: %s", x.File, x.Says))
 	case campaign.Fixed:
 		h.t.Log(printable.Sprintf("%s: this plan does not fail: %s", x.File, strings.Join(append([]string{x.Says}, x.Excused()...), ". ")))
@@ -171,9 +172,9 @@ func (h *hunt) concludeFromPlans(all []regression.Plan) {
 	case slices.ContainsFunc(all, func(x regression.Plan) bool { return x.Decides }):
 	case h.test.Expect != "":
 		h.t.Errorf("zootest: %q is expected, and no plan shows it", h.test.Expect)
-	case allAre(all, campaign.Foreign):
+	case allAre(all, engine.Foreign):
 		h.t.Skip("zootest: all its saved plans are of another architecture and show nothing here, and it has no seeds")
-	case allAre(all, campaign.Drifted, campaign.Foreign):
+	case allAre(all, campaign.Drifted, engine.Foreign):
 		h.t.Error("zootest: nothing was tested: all saved plans have drifted, and there are no seeds")
 	default:
 		for _, line := range h.notShared() {

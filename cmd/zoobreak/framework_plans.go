@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/warnings"
@@ -60,7 +61,7 @@ func (t *frameworkTest) showPlan(p regression.Plan) error {
 		t.report(p.Found, p.File, outOfPlan(t.out, p.File))
 	case p.State == campaign.Drifted:
 		t.result.warn(warnings.PlanUntested, filepath.Base(file), "the plan %s has drifted, and tests nothing: %s", file, p.Says)
-	case p.State == campaign.Foreign:
+	case p.State == engine.Foreign:
 		t.foreignPlans++
 		t.result.printf("%s: %s: %s\n", file, p.State, p.Says)
 	case p.State != campaign.Fails:

@@ -18,6 +18,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
 	"github.com/zoobreak/zoobreak/internal/cli/self"
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/settings"
@@ -119,7 +120,7 @@ func plans(c *cobra.Command, args []string, f plansFlags) error {
 
 // exitWithPlans leaves out the foreign plans if there are others: a team with both architectures has some in every folder.
 func exitWithPlans(all []keptLine) error {
-	own := slices.DeleteFunc(slices.Clone(all), func(l keptLine) bool { return l.State == campaign.Foreign })
+	own := slices.DeleteFunc(slices.Clone(all), func(l keptLine) bool { return l.State == engine.Foreign })
 	if len(own) == 0 {
 		return exitWithEach(all)
 	}
@@ -274,7 +275,7 @@ func printKept(c *cobra.Command, all []keptLine) {
 	}
 	w.Flush()
 	foreign := ""
-	if n := counts[campaign.Foreign]; n > 0 {
+	if n := counts[engine.Foreign]; n > 0 {
 		foreign = fmt.Sprintf(", %d foreign", n)
 	}
 	fmt.Fprintf(c.OutOrStdout(), "%s: %d fail, %d expected, %d fixed, %d drifted, %d unreadable%s\n", count(len(all), "plan"),

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
@@ -275,7 +276,7 @@ func savePlansJUnit(file string, all []keptLine) error {
 		switch v := verdict.Decide(l.Result()); {
 		case l.shown != nil:
 			t.Findings = []reports.Finding{*l.shown}
-		case l.State == campaign.Foreign:
+		case l.State == engine.Foreign:
 			t.Skipped = l.Says
 		case v.Status != verdict.Pass:
 			t.Error = v.Explain(false)

@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
@@ -156,7 +157,7 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 	if err := cmp.Or(s.show(c, path, o, flags.out), printEvidence(c, x, evidence)); err != nil {
 		return internal(err)
 	}
-	if x.State == campaign.Foreign {
+	if x.State == engine.Foreign {
 		return exitWith(campaign.Kept{State: x.State, Says: x.Says}.Result())
 	}
 	if r := s.record; r != nil && r.Inputs == nil && r.Exact && r.Mismatches == 0 && flags.until == 0 && x.Note == "" && (!settingsOf(s.scenario).Apache || len(r.Commands) > 0) && r.Digest != o.Digest && !r.Edited(s.plan) {

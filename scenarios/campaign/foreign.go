@@ -23,7 +23,7 @@ func foreignOrigin(p *scenarios.Plan) string {
 
 // concludeForeign sets the state of a foreign plan of which nothing has failed.
 func (g *regression) concludeForeign(c *checked) {
-	c.State, c.Note = Foreign, ""
+	c.State, c.Note = engine.Foreign, ""
 	c.Says = fmt.Sprintf("it shows nothing on %s, and only a run on %s, where it was saved, can tell whether it is fixed",
 		runtime.GOARCH, engine.ArchitectureOf(g.plan.Architecture))
 	switch o := c.Exact; {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -38,10 +39,10 @@ func TestTheStateOfAPlanOfAnotherArchitecture(t *testing.T) {
 	}{
 		"it fails":          {fail, pass, neighbors.Always, Fails, "lost", "its signature is compared, not its digest"},
 		"a neighbor fails":  {pass, fail, neighbors.IfDrifted, Fails, "1 of 1 now", "the plan was saved on"},
-		"all pass":          {pass, pass, neighbors.IfDrifted, Foreign, "0 of 20 now", ""},
-		"no neighbors":      {pass, fail, neighbors.Never, Foreign, "can tell whether it is fixed", ""},
-		"no fault fires":    {unfired, unfired, neighbors.Always, Foreign, "tested nothing", ""},
-		"undecided":         {run(outcome.Unknown, 1), pass, neighbors.Always, Foreign, "undecided", ""},
+		"all pass":          {pass, pass, neighbors.IfDrifted, engine.Foreign, "0 of 20 now", ""},
+		"no neighbors":      {pass, fail, neighbors.Never, engine.Foreign, "can tell whether it is fixed", ""},
+		"no fault fires":    {unfired, unfired, neighbors.Always, engine.Foreign, "tested nothing", ""},
+		"undecided":         {run(outcome.Unknown, 1), pass, neighbors.Always, engine.Foreign, "undecided", ""},
 		"no real processes": {withoutProcesses, withoutProcesses, neighbors.Always, Fixed, "it passes", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -55,9 +56,9 @@ func TestTheStateOfAPlanOfAnotherArchitecture(t *testing.T) {
 			require.Equal(t, c.state, x.State, x.Says)
 			require.Contains(t, x.Says, c.says)
 			require.Contains(t, x.Note, c.note)
-			if c.state == Foreign {
+			if c.state == engine.Foreign {
 				require.Equal(t, outcome.Unknown, x.Outcome.Verdict)
-				require.Equal(t, Foreign, r.State(&c.exact, nil))
+				require.EqualValues(t, engine.Foreign, r.State(&c.exact, nil))
 			}
 		})
 	}

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -21,13 +22,12 @@ import (
 // State is what has become of a plan that was saved because it failed.
 type State string
 
-// The states.
+// The states. A plan of real processes that was saved on another architecture can also be "foreign".
 const (
 	Fails      State = "fails"      // it, or one of its neighbors, still shows something
 	Expected   State = "expected"   // it still shows what it showed, and its test expects or accepts that
 	Fixed      State = "fixed"      // neither it nor its neighbors show what it showed: a regression test
 	Drifted    State = "drifted"    // it no longer provokes what it did: it tests nothing
-	Foreign    State = "foreign"    // it was saved on another architecture, and shows nothing on this one
 	Unreadable State = "unreadable" // it is no plan, or one that its scenario cannot run
 )
 
@@ -39,7 +39,7 @@ func (r *Repro) State(o *outcome.Outcome, accepted []string) State {
 		return Fails
 	}
 	if r.Plan != nil && isForeign(r.Plan, o) {
-		return Foreign
+		return engine.Foreign
 	}
 	if o.Verdict == outcome.Unknown || len(r.Missing(o)) > 0 {
 		return Drifted

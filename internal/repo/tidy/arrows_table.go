@@ -447,6 +447,7 @@ var simulationArrows = []Arrow{
 	{"scenarios/spec", to("internal/lib/jsonplace"), "says where a file is wrong"},
 	{"scenarios/spec", to("mvdan.cc/sh/v3/syntax"), "finds the commands whose failure a script hides"},
 	{"scenarios/campaign", to("internal/engine"), "tells a plan of another architecture"},
+	{"zootest", to("internal/engine"), "skips a plan of another architecture"},
 	{"internal/cli/reportdir", to("internal/host/abi"), "saves the architecture with a plan"},
 	{"scenarios", to("internal/host/abi"), "a plan of real processes names its architecture"},
 	{"scenarios/spec", to("internal/engine"), "varies a workload by the rules of its plan"},
