@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/scenarios"
 )
 
 const (
@@ -304,5 +305,20 @@ func TestOnlyLevel2WaitsUntilTheTimeoutOfAProgramEnds(t *testing.T) {
 		}),
 	} {
 		require.NotEmpty(t, doubtsOf(t, program), name)
+	}
+}
+
+func TestAPlanOfEngine12WaitsForNoOpenCall(t *testing.T) {
+	s := scenario("faults", World{Clients: 1}.orDefault(), func(p *Process) {
+		p.Attempt("read", func() error { return nil })
+		time.Sleep(time.Second)
+		p.Attempt("read", func() error { <-p.Context().Done(); return nil })
+	})
+	private.Of(s).Settings.Strict = warnings.Level2
+	for engine, waits := range map[int]bool{12: false, 13: true} {
+		plan := s.Draw(1)
+		plan.Faults, plan.Engine = nil, engine
+		out, _ := scenarios.Run(s, plan, scenarios.Options{})
+		require.Equal(t, waits, time.Duration(out.VirtualNS) > time.Minute, engine)
 	}
 }
