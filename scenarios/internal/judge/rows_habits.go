@@ -13,8 +13,12 @@ import (
 // stalledAnyway covers a habit in a run with a finding about progress, which says more, and which the test may have accepted.
 // The checker of habits is the last of those, so their entries have their rulings.
 func (j *judge) stalledAnyway(e *entry) decision {
-	stalls := func(other *entry) bool { return other.kind == recorded.Progress && other.ruling == recorded.Stands }
-	return harmless.onlyIf(e.Rule == habits.Rule && slices.ContainsFunc(j.entries, stalls))
+	return harmless.onlyIf(e.Rule == habits.Rule && slices.ContainsFunc(j.entries, (*entry).reportsStall))
+}
+
+// reportsStall includes the doubt about a library's defect, of which a strict test makes a finding only later.
+func (e *entry) reportsStall() bool {
+	return e.kind == recorded.Progress && (e.ruling == recorded.Stands || e.ruling == recorded.Doubted && e.Defect != "")
 }
 
 // stoppedHabit is never a finding by itself, because a correct program may give up a habit.

@@ -15,6 +15,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -146,6 +148,24 @@ func TestAStaleViewAfterAQuietEndCountsIfTheRaceConcernsIt(t *testing.T) {
 	require.Equal(t, recorded.Stands, ruling(1, "/members"))
 	require.Equal(t, recorded.Harmless, ruling(1, "/member"))
 	require.Equal(t, recorded.Harmless, ruling(2, "/members"))
+}
+
+func TestALibraryDefectThatStallsCoversAStoppedHabit(t *testing.T) {
+	findings := func(other recorded.Excused) (rules []string) {
+		s := newStory()
+		out := &outcome.Outcome{Checks: []outcome.Check{
+			{Name: "programs", Excused: []recorded.Excused{other}},
+			{Name: habits.CheckerName, Findings: []outcome.Finding{{Checker: habits.CheckerName, Rule: habits.Rule}}},
+		}}
+		Decide(&s.log, out, Run{Strict: warnings.Level2, Checkers: []checkers.Checker{habits.Checker(nil, nil)}})
+		for _, f := range out.Findings() {
+			rules = append(rules, f.Rule)
+		}
+		return rules
+	}
+	require.Equal(t, []string{"program-stuck"}, findings(recorded.Excused{Rule: "program-stuck", Defect: defects.GoDoubleCreate}))
+	require.Contains(t, findings(recorded.Excused{Rule: "lock-granted", Name: "not-yet", Remedy: "wait longer"}), habits.Rule)
+	require.Contains(t, findings(recorded.Excused{Rule: "ME-belief", Defect: defects.KazooSilentServer}), habits.Rule)
 }
 
 func TestDataLossCoversOnlyItsOwnTime(t *testing.T) {
