@@ -44,11 +44,11 @@ func connectImpatiently(p *zootest.Process) *zk.Conn {
 		}
 		return &impatientConn{conn, session / time.Duration(len(p.Servers()))}, nil
 	}
-	conn, _, err := zk.Connect(p.Servers(), session, zk.WithDialer(dial), zk.WithLogger(p))
-	if err != nil {
-		panic(err) // only if there is no address
+	for ; ; time.Sleep(time.Second) { // Connect fails while DNS does
+		if conn, _, err := zk.Connect(p.Servers(), session, zk.WithDialer(dial), zk.WithLogger(p)); err == nil {
+			return conn
+		}
 	}
-	return conn
 }
 
 func TestALockWithWorkarounds(t *testing.T) {
