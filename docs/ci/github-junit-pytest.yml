@@ -1,0 +1,76 @@
+# For each pull request: the saved plans and the same 20 seeds of tests in JUnit or pytest. Keep the job that you need.
+name: zoobreak tests
+on: pull_request
+permissions:
+  contents: read
+env:
+  ZOOBREAK_WITH: thorough,kills,pauses
+  ZOOBREAK_STRICT: "2"
+  # The git URL of your copy of zoobreak.
+  CLONE: ${{ vars.ZOOBREAK_CLONE_URL }}
+jobs:
+  junit:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 21
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      # Keeps Go's builds, and the class-data archives of JVMs.
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/go-build
+            ~/.cache/zoobreak/*
+            !~/.cache/zoobreak/images
+          key: zoobreak-junit-${{ github.run_id }}
+          restore-keys: zoobreak-junit-
+      - name: Install zoobreak
+        run: |
+          git clone "$CLONE" ../zoobreak
+          (cd ../zoobreak && mvn -f cmd/zoobreak/packages/java install)
+      - run: mvn test
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: junit
+          path: |
+            **/zoobreak-out
+            **/zoobreak-plans
+  pytest:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-python@v5
+        with:
+          python-version: "3.12"
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      # Keeps Go's builds.
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/go-build
+          key: zoobreak-pytest-${{ github.run_id }}
+          restore-keys: zoobreak-pytest-
+      - name: Install zoobreak
+        run: |
+          git clone "$CLONE" ../zoobreak
+          (cd ../zoobreak && pip install ./cmd/zoobreak/packages/python)
+      - run: pip install pytest kazoo # and what else your service needs
+      - run: pytest
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: pytest
+          path: |
+            **/zoobreak-out
+            **/zoobreak-plans
