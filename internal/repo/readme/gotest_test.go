@@ -45,11 +45,15 @@ func TestGoTestOfALock(t *testing.T) {
 }
 
 func fixTheLock(t *testing.T, dir string) {
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(fixedLock(t)), 0o666))
+}
+
+func fixedLock(t *testing.T) string {
 	fixed := goBlock(t, document(t, "README.md"), hunted)
 	for _, diff := range blocksOf(t, "docs/go-test.md", "diff")[:2] {
 		fixed = patched(t, fixed, diff)
 	}
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(fixed), 0o666))
+	return fixed
 }
 
 var tierB = flags.Bool("soak.exact", false, "run the test of README.md in tier B as well")

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 func TestMavenRunsTheREADME(t *testing.T) {
@@ -30,5 +32,5 @@ func TestMavenRunsTheREADME(t *testing.T) {
 	statements := creation.FindAllString(document(t, page), -1)
 	require.Len(t, statements, 2, "the mistake and its fix")
 	x.write(file, strings.Replace(test, statements[0], statements[1], 1))
-	x.expect(commandOf(t, page, "mvn test"), 0, "noOrderIsPlacedTwice")
+	x.expect(advised(t, commandOf(t, page, "mvn test")+slowtest.Size(" -Dzoobreak.seeds=3", "")), 0, "noOrderIsPlacedTwice")
 }

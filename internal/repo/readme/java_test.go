@@ -110,6 +110,7 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 		requireShown(t, blocksOf(t, javaTutorial, "text")[1], out)
 		out, _ = x.sh(cover + " -Dzoobreak.seeds=4 -Dzoobreak.with=kills")
 		require.Contains(t, out, ".exec  2 of 2")
+		x.expect(advised(t, "rm -rf zoobreak-plans; mvn test"), 0, "20 seeds passed")
 	})
 }
 

@@ -33,5 +33,5 @@ func TestPytestRunsTheREADME(t *testing.T) {
 	const pause = "        time.sleep(1)\n"
 	require.Contains(t, document(t, page), "Call `register(zk)` in the loop")
 	x.write(file, strings.Replace(test, pause, pause+"        register(zk)\n", 1))
-	x.expect(pytest+" --zoobreak-seeds=3", 0, "1 saved plan and 3 seeds")
+	x.expect(advised(t, pytest+slowtest.Size(" --zoobreak-seeds=3", "")), 0, "1 saved plan and ")
 }
