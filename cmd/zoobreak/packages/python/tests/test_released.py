@@ -46,7 +46,9 @@ def test_an_option_is_a_text_and_a_list(project, plugin):
     assert "1 passed" in project.pytest(*flags, "--zoobreak-seeds=1..20", "--zoobreak-workers=3", "--zoobreak-workers=12").stdout
 
 
-def test_a_client_gets_an_argument_that_is_computed_from_a_variable(project):
+@pytest.mark.parametrize("conftest", ["", "os.makedirs('results', exist_ok=True); open(os.devnull, 'w').close()"])
+def test_a_client_gets_an_argument_that_is_computed_from_a_variable(project, conftest):
+    project.write("conftest.py", conftest)
     project.write("test_a.py", """
         import uuid
         QUOTA, NAME = int(os.environ.get("QUOTA_KB", "1")) * 1024, uuid.uuid4()
@@ -76,6 +78,22 @@ def test_a_second_collection_changes_no_file(project, conftest):
         def test_it(name): pass
 
         def test_reads(): assert open("results/log").read() == "kept\\n"
+    """)
+    assert "3 passed" in project.hunt(QUOTA_KB="4").stdout
+
+
+def test_a_second_collection_keeps_the_log_file_of_pytest(project):
+    project.write("pytest.ini", "[pytest]\nlog_file = tests.log")
+    project.write("test_a.py", """
+        import logging
+
+        def test_writes(): logging.warning("kept")
+
+        @pytest.mark.zoobreak(ensemble=False)
+        @pytest.mark.parametrize("name", ["QUOTA_KB"])
+        def test_it(name): pass
+
+        def test_reads(): assert "kept" in open("tests.log").read()
     """)
     assert "3 passed" in project.hunt(QUOTA_KB="4").stdout
 

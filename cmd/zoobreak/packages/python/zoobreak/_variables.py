@@ -85,11 +85,19 @@ def forbid_effects() -> None:
     end = os._exit
 
     def end_at_effect(event: str, arguments: tuple[Any, ...]) -> None:
-        writes = event == "open" and isinstance(arguments[0], (str, bytes, os.PathLike)) and arguments[2] & (os.O_WRONLY | os.O_RDWR)
-        if (writes or EFFECTS.fullmatch(event)) and _is_called_by_user():
+        if _has_effect(event, arguments) and _is_called_by_user():
             end(1)
 
     sys.addaudithook(end_at_effect)
+
+
+def _has_effect(event: str, arguments: tuple[Any, ...]) -> bool:
+    if event == "open":
+        is_file = isinstance(arguments[0], (str, bytes, os.PathLike)) and arguments[0] != os.devnull
+        return is_file and bool(arguments[2] & (os.O_WRONLY | os.O_RDWR))
+    if event == "os.mkdir" and arguments[2] == -1:  # many a conftest.py makes sure of a folder, which the first collection has made
+        return not os.path.isdir(arguments[0])
+    return bool(EFFECTS.fullmatch(event))
 
 
 def _is_called_by_user() -> bool:

@@ -100,6 +100,8 @@ def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) 
         for plugin, off in ("xdist", "--numprocesses=0"), ("pytest_cov", "--no-cov"), ("faulthandler", "-ofaulthandler_timeout=0"):
             if early_config.pluginmanager.hasplugin(plugin):
                 args.append(off)
+        if _variables.ANSWER in os.environ and early_config.pluginmanager.hasplugin("logging"):
+            args.append("--log-file=" + os.devnull)  # pytest would empty the file that the user's own pytest is writing
 
 
 def pytest_configure(config: pytest.Config) -> None:
