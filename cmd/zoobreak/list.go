@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/explain"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
@@ -187,7 +188,7 @@ func listCheckers() (items []item) {
 
 // listRules lists everything that a finding may name: rules, and the invariants of all servers.
 func listRules() (items []item) {
-	for _, r := range rulebook.Rules() {
+	for _, r := range slices.Concat(rulebook.Rules(), habits.Rules()) {
 		items = append(items, item{Name: r.ID, Summary: r.Quote})
 	}
 	for _, x := range invariants.All() {

@@ -177,6 +177,11 @@ func TestListsOfWhatIsWrittenElsewhere(t *testing.T) {
 	}
 }
 
+func TestListRulesHasTheRuleOfHabits(t *testing.T) {
+	t.Parallel()
+	require.Contains(t, zoobreak(t, "list", "rules").out, "\nhabit-stopped ")
+}
+
 // Scripts read lists as JSON lines with the same items and at least name and summary.
 func TestListsAsJSON(t *testing.T) {
 	t.Parallel()

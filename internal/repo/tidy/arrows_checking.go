@@ -99,6 +99,7 @@ var checkingArrows = []Arrow{
 	{"scenarios/campaign", to("internal/zookeeper/habits"), "counts the check of habits"},
 	{"internal/regression", to("internal/zookeeper/habits"), "a pass names that check"},
 	{"explain", to("internal/zookeeper/habits"), "explains their rule"},
+	{"cmd/zoobreak", to("internal/zookeeper/habits"), "lists their rule"},
 	{"internal/zookeeper/races", to("clock history history/outcome wire sim/fault sim/kernel internal/zookeeper/caveats"), "holds requests"},
 	{"scenarios/internal/runner", to("internal/zookeeper/races"), "sends requests through the gate"},
 	{"scenarios", to("internal/zookeeper/races"), "limits what a run with stopped rivals can find"},
