@@ -157,8 +157,8 @@ var reported = []benchCase{
 	{ // Unlock fails during an outage, the node stays, and no Vault becomes active again.
 		name: "vault-stepdown", report: report{"hashicorp/vault", 4491},
 		want:     []string{"program-stuck: behind a node whose delete failed"},
-		affected: at(vault0101, "TestStepDown", slowHandshake, lockOrphan, lostCreate),
-		fixed:    at(vault0104, "TestStepDown", slowHandshake, lockOrphan, lostCreate),
+		affected: at(vault0101, "TestStepDown", slowHandshake, lockOrphan, lostCreate, vaultOldSession),
+		fixed:    at(vault0104, "TestStepDown", slowHandshake, lockOrphan, lostCreate, vaultOldSession, failedAttempt),
 	},
 	{ // After Close the event handler spins on a closed channel.
 		name: "gost-spin", report: report{"dubbogo/gost", 102},
@@ -202,7 +202,7 @@ var newest = []benchCase{
 	{name: "kvtools-expiry", want: []string{"view-converges: stale data"}, affected: at(kvtools, "TestWatchAcrossSessions")},
 	{name: "gokit-expiry", want: []string{"registered-once: not registered"}, affected: at(goKit, "TestRegisterAcrossSessions")},
 	{name: "gokit-instancer", want: []string{"view-converges: stale children"}, affected: at(goKit, "TestInstancer")},
-	{name: "vault-newest", affected: at(vault, "TestStepDown", lockOrphan, lostCreate)},
+	{name: "vault-newest", affected: at(vault, "TestStepDown", lockOrphan, lostCreate, vaultOldSession, failedAttempt)},
 	{name: "vault-retry-leak", want: []string{"goroutine-leak"}, affected: at(vault, "TestRepeatedExpiry", lockOrphan, lostCreate)},
 	{name: "treecache", affected: at(prometheus, "TestTreeCache", retryLeak, stopHangs)},
 	{name: "treecache-retry-leak", want: retryLeak.patterns, affected: at(prometheus, "TestReloads")},
@@ -221,6 +221,8 @@ var replays = []benchCase{
 	{name: "gokit-expiry", want: []string{"registered-once: not registered"}, affected: at(goKit, "TestDefectGokitExpiry")},
 	{name: "gokit-instancer", want: []string{"view-converges: stale children"}, affected: at(goKit, "TestDefectGokitInstancer")},
 	{name: "vault-retry-leak", want: []string{"goroutine-leak"}, affected: at(vault, "TestDefectVaultRetryLeak")},
+	{name: "vault-failed-attempt", want: failedAttempt.patterns, affected: at(vault, "TestDefectVaultFailedAttempt")},
+	{name: "vault-old-session", want: vaultOldSession.patterns, affected: at(vault, "TestDefectVaultOldSession")},
 	{name: "treecache-retry-leak", want: retryLeak.patterns, affected: at(prometheus, "TestDefectTreecacheRetryLeak")},
 	{name: "treecache-stop", want: stopHangs.patterns, affected: at(prometheus, "TestDefectTreecacheStop")},
 	{name: "close-while-dialing", want: closeWhileDialing.patterns, affected: at(vitess, "TestDefectCloseWhileDialing")},

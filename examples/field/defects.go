@@ -17,8 +17,15 @@ var (
 	doubleCreate      = defect{"double-create", []string{"registered-once: registered more than once"}}
 	closeWhileDialing = defect{"close-while-dialing", []string{"connection-leak: a session is left open after a disconnect", "leader-elected: no leader; the first candidate does not lead"}}
 	oldSession        = defect{"vitess-old-session", []string{"grant-is-live: its node is of a replaced session"}}
-	retryLeak         = defect{"treecache-retry-leak", []string{"goroutine-leak: left in treecache.(*ZookeeperTreeCache).loop after close"}}
+	retryLeak         = defect{"treecache-retry-leak", []string{"goroutine-leak: left in treecache.(*ZookeeperTreeCache).loop after close", "goroutine-leak: piles up in treecache.(*ZookeeperTreeCache).loop"}}
 	stopHangs         = defect{"treecache-stop", []string{"program-stuck: waits in prometheus.TestTreeCache.func1"}}
+	failedAttempt     = defect{"vault-failed-attempt", []string{"program-stuck: behind a node whose delete failed"}}
+
+	vaultOldSession = defect{"vault-old-session", []string{
+		"ME-belief: overlap after session loss; which the holder knew of",
+		"one-holder: overlap after session loss; which the holder knew of",
+		"grant-is-live: its node is of a replaced session",
+	}}
 
 	// The goroutines that pile up with leaked connections belong to the same bug. Shrinking each of them is slow.
 	leakedWithConnections = defect{"goroutines of the leaked connections", []string{"goroutine-leak"}}
