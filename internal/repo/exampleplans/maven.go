@@ -10,7 +10,10 @@ import (
 
 // replayInMaven runs a plan from its JUnit test. Maven keeps the user's environment, whose repository has zoobreak's library.
 func (r replayer) replayInMaven(p plan, e example) error {
-	args := []string{"-B", "-Dzoobreak.binary=" + r.binary, "-Dzoobreak.no-neighbors", "-Dzoobreak.plan=" + filepath.Join(r.examples, p.file)}
+	args := []string{"-B", "-Dzoobreak.binary=" + r.binary, "-Dzoobreak.plan=" + filepath.Join(r.examples, p.file)}
+	if !e.neighbors {
+		args = append(args, "-Dzoobreak.no-neighbors")
+	}
 	for _, arg := range strings.Fields(e.maven) {
 		args = append(args, strings.ReplaceAll(arg, "RELEASE", filepath.Join(r.releases, e.release)))
 	}

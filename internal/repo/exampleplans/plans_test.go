@@ -37,7 +37,7 @@ func TestEachPlanHasItsSignatureAndARow(t *testing.T) {
 
 func TestSomethingRunsEachScenarioFile(t *testing.T) {
 	const dir = "../../../examples"
-	// CI runs the first two, and the Maven tests of their folders run the others.
+	// Go tests run the first two, and the Maven tests of their folders run the others.
 	run := []string{"tests/node/store.yaml", "wallet/wallet.yaml", "bookkeeper/bookkeeper.yaml", "helix/helix.yaml", "kafka/kafka.yaml"}
 	jobs, err := replayer{examples: dir}.jobs()
 	require.NoError(t, err)

@@ -91,7 +91,7 @@ func edit(file string, edits []replace) (undo func() error, err error) {
 	return func() error { return os.WriteFile(file, original, 0o666) }, os.WriteFile(file, []byte(text), 0o666)
 }
 
-// replay returns an error unless the plan itself, and no neighbor, shows its defect.
+// replay returns an error unless the plan shows its defect. A neighbor counts only if the row says so.
 func (r replayer) replay(p plan, e example) error {
 	if err := r.prepare(e); err != nil {
 		return err
@@ -111,7 +111,10 @@ func (r replayer) replay(p plan, e example) error {
 		out, _ := r.command(e, r.binary, "run", e.program, "--plan", file, "--output").CombinedOutput()
 		return contains(out, e.prints)
 	}
-	c := r.command(e, r.binary, "replay", file, "--no-neighbors", "--json")
+	c := r.command(e, r.binary, "replay", file, "--json")
+	if !e.neighbors {
+		c.Args = append(c.Args, "--no-neighbors")
+	}
 	if e.program != "" {
 		c.Args = append(append(c.Args, "--"), strings.Fields(e.program)...)
 	}

@@ -23,6 +23,9 @@ type example struct {
 	maven   string
 	expects bool // that test expects the finding, and so passes if the plan shows it
 
+	// neighbors is set for a plan whose timing depends on jars that differ between machines. A neighbor may show its defect.
+	neighbors bool
+
 	build  string    // a script to run first
 	edits  []replace // as the example's README describes them
 	edited string    // the file that they change, if it is not the program
@@ -58,6 +61,7 @@ const (
 // examples has a row for each plan. The first that matches counts.
 var examples = []example{
 	{dir: "apache", plans: "*.json", debian: "zookeeper"},
+	{dir: "apache", plans: "3.9.5/ZOOKEEPER-5088.json", env: "ZOOBREAK_ZOOKEEPER_HOME=RELEASE", release: "zookeeper-3.9.5", neighbors: true},
 	{dir: "apache", plans: "3.9.5/*.json", env: "ZOOBREAK_ZOOKEEPER_HOME=RELEASE", release: "zookeeper-3.9.5"},
 
 	named("clusters/blind/apscheduler", example{debian: redisPy + " python3-apscheduler"}),
@@ -149,7 +153,7 @@ var examples = []example{
 
 	{dir: "reported/bookkeeper", plans: "zoobreak-plans/*/*/*.json", maven: "test"},
 	{dir: "reported/dubbo", plans: "zoobreak-plans/*/*/*.json", maven: "test"},
-	{dir: "reported/pulsar", plans: "zoobreak-plans/*/*/*.json", maven: "test"},
+	{dir: "reported/pulsar", plans: "zoobreak-plans/*/*/*.json", maven: "test", neighbors: true},
 }
 
 // unplanned has a row for each scenario file that no plan uses, unless CI or a Maven test runs it.
