@@ -118,7 +118,7 @@ ARM64 = ./internal/host/... ./internal/repo/pins
 # Flags for make verdicts, such as VERDICTS='-run TierB -programs 7,20..29 -show'.
 VERDICTS =
 
-.PHONY: arm64 arm64-vet verdicts changed bin/zoobreak last-release dist java java-library examples-tier-b examples-maven examples-pytest example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-kazoo bench-curator bench-large bench-raft bench-recipes bench-reported bench-loop bench-subtle test-tier-b zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: arm64 arm64-vet verdicts changed bin/zoobreak last-release dist java java-library examples-tier-b examples-maven examples-frameworks example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-kazoo bench-curator bench-large bench-raft bench-recipes bench-reported bench-loop bench-subtle test-tier-b zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
 
 help:
 	@echo 'Everyday:'
@@ -226,15 +226,16 @@ bin/lint:
 examples: bin/lint
 	$(QUICK) $(COUNT_SKIPS) sh -c 'for module in $(EXAMPLES); do (cd examples/$$module && ../../bin/lint ./... && go test -json -short ./...) || exit 1; done'
 ifdef ALL
-	$(MAKE) examples-tier-b examples-maven examples-pytest etcd grpc other-languages field etcd-bugs
+	$(MAKE) examples-tier-b examples-maven examples-frameworks etcd grpc other-languages field etcd-bugs
 endif
 
 # field/blind needs Debian's etcd-server, mosquitto, nats-server and redis-server.
 examples-tier-b: bin/lint bin/zoobreak
 	$(QUICK) sh -ec 'for module in $(TIER_B_EXAMPLES); do (cd examples/$$module && tier_b=$$($(CURDIR)/bin/zoobreak env) && eval "$$tier_b" && $(CURDIR)/bin/lint ./... && go test -count=1 -timeout=60m ./...) || exit 1; done'
 
-# The wallet has a bug, which its test must find. It runs in a copy, because a failure keeps its plan.
-examples-pytest: bin/zoobreak
+# The examples in JUnit and Node, and the wallet's pytest, which must find its bug. That runs in a copy, because a failure keeps its plan.
+examples-frameworks: bin/zoobreak
+	LONG_TESTS=1 $(QUICK) go test -count=1 -timeout=30m -v -run='TheCopiedJavaFileKeepsAPlan|KeepingATestWithNode' ./internal/repo/readme
 	copy=$$(mktemp -d) && trap 'rm -r "$$copy"' EXIT && cp -R examples/wallet/. "$$copy" && cd "$$copy" && \
 		PATH=$(CURDIR)/bin:$$PATH PYTHONPATH=$(CURDIR)/cmd/zoobreak/packages/python ZOOBREAK_SHRINK=0 \
 		/usr/bin/python3 -B -m pytest -p zoobreak.pytest_plugin | awk '1; /overdrew the wallet/ {found = 1} END {exit !found}'
