@@ -16,7 +16,7 @@ var (
 	staleGrant        = defect{"stale-grant", []string{"go-zookeeper/stale-grant"}}
 	doubleCreate      = defect{"double-create", []string{"registered-once: registered more than once"}}
 	closeWhileDialing = defect{"close-while-dialing", []string{"connection-leak: a session is left open after a disconnect", "leader-elected: no leader; the first candidate does not lead"}}
-	oldSession        = defect{"vitess-old-session", []string{"grant-is-live: its node is of a replaced session"}}
+	oldSession        = defect{"vitess-old-session", []string{"grant-is-live: its node is of a replaced session", "one-holder: overlap after closing its own session"}}
 	retryLeak         = defect{"treecache-retry-leak", []string{"goroutine-leak: left in treecache.(*ZookeeperTreeCache).loop after close", "goroutine-leak: piles up in treecache.(*ZookeeperTreeCache).loop"}}
 	stopHangs         = defect{"treecache-stop", []string{"program-stuck: waits in prometheus.TestTreeCache.func1"}}
 	failedAttempt     = defect{"vault-failed-attempt", []string{"program-stuck: behind a node whose delete failed"}}
