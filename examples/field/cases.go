@@ -157,8 +157,8 @@ var reported = []benchCase{
 	{ // Unlock fails during an outage, the node stays, and no Vault becomes active again.
 		name: "vault-stepdown", report: report{"hashicorp/vault", 4491},
 		want:     []string{"program-stuck: behind a node whose delete failed"},
-		affected: at(vault0101, "TestStepDown", slowHandshake, lockOrphan, lostCreate, vaultOldSession),
-		fixed:    at(vault0104, "TestStepDown", slowHandshake, lockOrphan, lostCreate, vaultOldSession, failedAttempt),
+		affected: at(vault0101, "TestStepDown", slowHandshake, lockOrphan, lostCreate, staleGrant, vaultOldSession),
+		fixed:    at(vault0104, "TestStepDown", slowHandshake, lockOrphan, lostCreate, staleGrant, vaultOldSession, failedAttempt),
 	},
 	{ // After Close the event handler spins on a closed channel.
 		name: "gost-spin", report: report{"dubbogo/gost", 102},
@@ -202,7 +202,7 @@ var newest = []benchCase{
 	{name: "kvtools-expiry", want: []string{"view-converges: stale data"}, affected: at(kvtools, "TestWatchAcrossSessions")},
 	{name: "gokit-expiry", want: []string{"registered-once: not registered"}, affected: at(goKit, "TestRegisterAcrossSessions")},
 	{name: "gokit-instancer", want: []string{"view-converges: stale children"}, affected: at(goKit, "TestInstancer")},
-	{name: "vault-newest", affected: at(vault, "TestStepDown", lockOrphan, lostCreate, vaultOldSession, failedAttempt)},
+	{name: "vault-newest", affected: at(vault, "TestStepDown", lockOrphan, lostCreate, staleGrant, vaultOldSession, failedAttempt)},
 	{name: "vault-retry-leak", want: []string{"goroutine-leak"}, affected: at(vault, "TestRepeatedExpiry", lockOrphan, lostCreate)},
 	{name: "treecache", affected: at(prometheus, "TestTreeCache", retryLeak, stopHangs)},
 	{name: "treecache-retry-leak", want: retryLeak.patterns, affected: at(prometheus, "TestReloads")},

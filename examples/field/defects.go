@@ -13,7 +13,7 @@ var (
 	requestAfterClose = defect{"request-after-close", []string{"goroutine-leak: left in zk.(*Conn).request after close", "goroutine-leak: piles up in zk.(*Conn).queueRequest"}}
 	lockOrphan        = defect{"lock-orphan", []string{"program-stuck: behind a node that its owner did not delete"}}
 	lostCreate        = defect{"lost-create", []string{"program-stuck: behind a node whose create reply was lost"}}
-	staleGrant        = defect{"stale-grant", []string{"go-zookeeper/stale-grant"}}
+	staleGrant        = defect{"stale-grant", []string{"go-zookeeper/stale-grant", "grant-is-live: its node was gone before its turn"}}
 	doubleCreate      = defect{"double-create", []string{"registered-once: registered more than once"}}
 	closeWhileDialing = defect{"close-while-dialing", []string{"connection-leak: a session is left open after a disconnect", "leader-elected: no leader; the first candidate does not lead"}}
 	oldSession        = defect{"vitess-old-session", []string{"grant-is-live: its node is of a replaced session", "one-holder: overlap after closing its own session"}}
