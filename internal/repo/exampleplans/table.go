@@ -136,7 +136,7 @@ var examples = []example{
 		edited: "bookkeeper.yaml", edits: []replace{{"bookkeepertest.Bookie ", "org.apache.bookkeeper.server.Main "}},
 	},
 	{
-		dir: "bookkeeper", plans: "findings/stale-bookies.json", maven: bookkeeperControl,
+		dir: "bookkeeper", plans: "findings/stale-bookies.json", maven: bookkeeperControl, neighbors: true,
 		edited: bookkeeperSources + "Writer.java", edits: []replace{{"MOST_ERRORS = 20", "MOST_ERRORS = 1000"}},
 	},
 	{dir: "bookkeeper", plans: "findings/lost-callback.json", maven: "test -Dtest=LongIdsTest", expects: true},
