@@ -270,6 +270,17 @@ func TestAFollowerWithoutANodeMustStandAgain(t *testing.T) {
 	require.Equal(t, []string{"leader-elected: no leader; the candidates returned after a session expiry"}, found)
 }
 
+func TestAFollowerThatOpensASecondSessionStillWaits(t *testing.T) {
+	require.Empty(t, twoClients(t, func(p *Process, conn *zk.Conn) {
+		if _, err := conn.Create("/leader", nil, zk.FlagEphemeral, zk.WorldACL(zk.PermAll)); err == nil {
+			p.Leading("/leader")
+			defer p.NotLeading("/leader")
+		}
+		conn.ExistsW("/leader")
+		withSession(p, func(*zk.Conn) { <-p.Context().Done() })
+	}))
+}
+
 func TestFollowersWithoutNodesAreCandidates(t *testing.T) {
 	found := twoClients(t, func(p *Process, conn *zk.Conn) {
 		if _, err := conn.Create("/leader", nil, zk.FlagEphemeral, zk.WorldACL(zk.PermAll)); err == nil {

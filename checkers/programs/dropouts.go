@@ -86,7 +86,10 @@ func (m *moment) placesBeside(n *held.Node, election wire.Path) (all []held.Plac
 func (m *moment) sleepingFollowers(path wire.Path) (all []stall) {
 	for _, w := range m.InferredWaits(true, m.now) {
 		watch := m.lastRequestIn(w.Client, path)
-		if w.Path != path || watch == nil || m.leads(w.Client) || m.hasRetracted(w.Client, path) || !m.SleepsThroughExpiry(watch) {
+		if w.Path != path || watch == nil || m.leads(w.Client) || m.hasRetracted(w.Client, path) {
+			continue
+		}
+		if !m.SleepsThroughExpiry(watch) || m.StillWatches(watch) { // a process can have several sessions at once
 			continue
 		}
 		all = append(all, stall{
