@@ -65,7 +65,7 @@ type puppet struct {
 	p *zootest.Process
 
 	life             int32
-	conn             *zk.Conn
+	conn             *client
 	opened, heard    time.Duration
 	reached          map[string]bool
 	turnsSinceOutage int
@@ -116,7 +116,8 @@ func (c *puppet) turn() (err error) {
 	if c.conn == nil || c.p.Elapsed()-max(c.heard, c.opened) >= patience || c.mayHaveOldAddresses() {
 		c.close()
 		c.opened, c.wake = c.p.Elapsed(), nil
-		if c.conn, _, err = zk.Connect(c.p.Servers(), seconds(c.Session), zk.WithDialer(c.p.Dial), zk.WithLogger(c.p)); err != nil {
+		c.conn, err = connect(c.p, seconds(c.Session))
+		if err != nil {
 			return err
 		}
 	}
