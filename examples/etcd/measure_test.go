@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -121,29 +120,4 @@ func saveTrace(t *testing.T, out *outcome.Outcome) string {
 		t.Fatal(err)
 	}
 	return file
-}
-
-// BenchmarkEtcd runs the first seeds of TestEtcd/three as they are, and with a duration in which start-up matters little.
-// Its CPU time includes the start of each process and the checker.
-func BenchmarkEtcd(b *testing.B) {
-	needTierB(b)
-	for _, d := range []time.Duration{duration, time.Minute} {
-		b.Run(d.String(), func(b *testing.B) { benchmark(b, d) })
-	}
-}
-
-func benchmark(b *testing.B, d time.Duration) {
-	s := workload.Scenario(3, d)
-	s.Name = "TestEtcd/three"
-	var virtual, cpu time.Duration
-	var peakKB int64
-	for seed := uint64(1); b.Loop(); seed++ {
-		out, process := runFresh(b, worker.Request{Scenario: s.Name, Plan: s.Draw(seed).JSON()})
-		virtual += time.Duration(out.VirtualNS)
-		cpu += process.UserTime() + process.SystemTime()
-		peakKB = max(peakKB, process.SysUsage().(*syscall.Rusage).Maxrss)
-	}
-	b.ReportMetric(virtual.Seconds()/cpu.Seconds(), "virtual-s/cpu-s")
-	b.ReportMetric(cpu.Seconds()/float64(b.N), "cpu-s/op")
-	b.ReportMetric(float64(peakKB)/1024, "peak-MB")
 }
