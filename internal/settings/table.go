@@ -132,7 +132,7 @@ var Rows = []Row{
 		field: func(s *Settings) value { return choice{toggle{&s.AllChecks}, "all", "default"} },
 	},
 	{
-		Name: "fail-on-known-defects", Help: "fail on the defects of go-zookeeper/zk that are otherwise only counted",
+		Name: "fail-on-known-defects", Help: "fail on the defects of client libraries that are otherwise only counted",
 		Affects: Verdict, MoreIsHarsher: true, Needs: OwnTest,
 		field: func(s *Settings) value { return toggle{&s.KnownDefects} },
 	},

@@ -37,7 +37,7 @@ SETTINGS = {
     "checks": (
         "all|default", "with all, the optional rules give findings instead of warnings"),
     "fail-on-known-defects": (
-        "", "fail on the defects of go-zookeeper/zk that are otherwise only counted"),
+        "", "fail on the defects of client libraries that are otherwise only counted"),
     "time-limit": (
         "time", "how long each test of a program may take after the faults (2m; 5m without an ensemble)"),
     "accept": (
