@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/zoobreak/zoobreak/examples/etcd/internal/workload"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
