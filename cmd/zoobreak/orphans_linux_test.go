@@ -34,6 +34,18 @@ func isAlive(pid string) bool {
 	return err == nil && !strings.Contains(string(status), "(zombie)")
 }
 
+// hasLifeline reports whether a process has asked the kernel to kill a child at its end. It can ask only after the child has
+// started, so a signal between the two leaves that child running.
+func hasLifeline(pid string) bool {
+	infos, _ := filepath.Glob("/proc/" + pid + "/fdinfo/*")
+	return slices.ContainsFunc(infos, func(file string) bool {
+		info, _ := os.ReadFile(file) // it may have been closed
+		var position, flags int
+		_, err := fmt.Sscanf(string(info), "pos: %d\nflags: %o", &position, &flags)
+		return err == nil && flags&syscall.O_ASYNC != 0
+	})
+}
+
 // None of these commands would end by itself within the test's bound. The go command is a script with a child, as the real
 // one has a test binary.
 func TestNoProcessOutlivesZoobreak(t *testing.T) {
@@ -56,8 +68,9 @@ func TestNoProcessOutlivesZoobreak(t *testing.T) {
 				defer c.Process.Kill()
 				var below []string
 				require.Eventually(t, func() bool {
-					below = descendants(fmt.Sprint(c.Process.Pid))
-					return len(below) >= 3
+					pid := fmt.Sprint(c.Process.Pid)
+					below = descendants(pid)
+					return len(below) >= 3 && hasLifeline(pid)
 				}, bound, 10*time.Millisecond)
 				require.NoError(t, c.Process.Signal(signal))
 				require.Eventually(t, func() bool { return !slices.ContainsFunc(below, isAlive) }, bound, 10*time.Millisecond)

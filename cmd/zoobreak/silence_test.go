@@ -27,7 +27,7 @@ func TestWhatAPythonServiceDeclaresIsCheckedUntilTheEnd(t *testing.T) {
 		{"returns", cut, "gave up its view of /a"},
 		{"starves", "", "undisturbed turns took at most"},
 		{"nests", "", "its inner release was at"},
-		{"is_refused", cut, "although ZooKeeper has answered the call"},
+		{"is_refused", cut, "ZooKeeper answered its create with node exists"},
 		{"recovers", cut, ""},
 	} {
 		t.Run(c.mistake, func(t *testing.T) {
