@@ -113,7 +113,7 @@ func (c *puppet) rest() {
 // turn replaces a silent client, because the library survives neither a loss of data nor new addresses.
 func (c *puppet) turn() (err error) {
 	patience := seconds(c.Session + 3)
-	if c.conn == nil || c.p.Elapsed()-max(c.heard, c.opened) >= patience || c.mayHaveOldAddresses() {
+	if c.conn == nil || c.p.Elapsed()-max(c.heard, c.opened) >= patience || c.mayBeStranded() {
 		c.close()
 		c.opened, c.wake = c.p.Elapsed(), nil
 		c.conn, err = connect(c.p, seconds(c.Session))
@@ -125,10 +125,11 @@ func (c *puppet) turn() (err error) {
 	return c.work()
 }
 
-// mayHaveOldAddresses is true sooner than a long session ends. A run need not last that long after its faults, and a client that
-// still dials the old addresses then has truly not recovered.
-func (c *puppet) mayHaveOldAddresses() bool {
-	return c.Has("moves") && c.conn.State() != zk.StateHasSession && c.p.Elapsed()-max(c.heard, c.opened) >= 13*time.Second
+// mayBeStranded is true sooner than a long session ends. A run need not last that long after its faults, and a client that
+// still dials old addresses, or offers an old zxid, then has truly not recovered.
+func (c *puppet) mayBeStranded() bool {
+	isSilent := c.conn.State() != zk.StateHasSession && c.p.Elapsed()-max(c.heard, c.opened) >= 13*time.Second
+	return isSilent && (c.Has("moves") || c.Has("data-loss"))
 }
 
 func (c *puppet) succeeded() {
