@@ -76,7 +76,7 @@ func (h hunt) brokenByFailure() law {
 	switch {
 	case !guilty && h.says(`1 run proves nothing`): // the faults of a single seed can leave nothing to check
 		return ""
-	case guilty && h.says(`a control run, .* broke`): // no plan replays that run, so it gives a warning
+	case guilty && h.says(`a control run.* broke`): // no plan replays that run, so it gives a warning
 		return ""
 	case !h.says(`\[(bug|misuse|limitation)\]`):
 		return failuresSayWhy

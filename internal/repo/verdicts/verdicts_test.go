@@ -48,8 +48,9 @@ func TestVerdictsInTierA(t *testing.T) {
 
 func TestVerdictsInTierB(t *testing.T) {
 	slowtest.Rebuilds(t)
-	const acquiresOnlyInFurtherRuns = "284633057"
-	inGo("B", allFaults).check(t, numbers(t, "1..8,"+acquiresOnlyInFurtherRuns, 220))
+	const acquiresOnlyInFurtherRuns, failsOnlyInAControlRun, crashesAtAGoodbye = "284633057", "95925787", "95925957"
+	usual := strings.Join([]string{"1..8", acquiresOnlyInFurtherRuns, failsOnlyInAControlRun, crashesAtAGoodbye}, ",")
+	inGo("B", allFaults).check(t, numbers(t, usual, 220))
 }
 
 func TestVerdictsOfGoProcesses(t *testing.T) {

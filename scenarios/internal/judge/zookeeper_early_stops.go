@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -69,7 +68,7 @@ func (j *judge) compareRequests(stop recorded.EarlyStop) (own []*history.Op, lac
 	}
 	for _, op := range j.Requests(stop.Client, 0, held.Endless) {
 		switch {
-		case op.CallAt > stop.At || !isWork(op):
+		case op.CallAt >= stop.At || !isWork(op): // a Go client answers its stop at the same instant
 		case ofOthers[classOf(op)]:
 			shared[classOf(op)] = true
 		default:
@@ -106,21 +105,4 @@ func (c Controls) lacksStopped(e recorded.Entry) bool {
 		return false
 	}
 	return !slices.ContainsFunc(c.AllRunning.Ledger, func(other recorded.Entry) bool { return other.Rule == e.Rule && isOpen(other) })
-}
-
-// quoteOwnFailures warns of a program that has failed only in the control run. No plan replays that run, so it gives no finding.
-func (c Controls) quoteOwnFailures(out *outcome.Outcome) {
-	if c.AllRunning == nil || out.Verdict == outcome.Fail {
-		return
-	}
-	for _, f := range c.AllRunning.Findings() {
-		isOwn := func(e recorded.Entry) bool { return e.Signature == f.Signature && slices.Contains(ofCalls, e.Kind) }
-		if slices.ContainsFunc(c.AllRunning.Ledger, isOwn) {
-			out.Warn(history.Warning{
-				Kind: warnings.FindingUnrepeated, Level: warnings.Level2, Rule: f.Rule, Subject: f.Signature,
-				Message: "a control run, in which no client was stopped before the others, broke " + f.Rule + ": " + f.Message,
-				Remedy:  "give the test a property, which keeps all clients running, and run more seeds",
-			})
-		}
-	}
 }
