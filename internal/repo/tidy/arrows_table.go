@@ -234,6 +234,7 @@ var simulationArrows = []Arrow{
 	{"scenarios/internal/judge", to("internal/histories/factkind internal/histories/frames internal/histories/held internal/histories/optional internal/lib/logline"), "reads the failed calls and the errors in a history"},
 	{"scenarios/internal/judge", to("internal/histories/recorded internal/histories/properties internal/histories/usermodel"), "knows what a user's properties and models wait for"},
 	{"scenarios/internal/judge", to("internal/engine internal/warnings internal/zookeeper/defects sim/fault"), "knows which faults excuse, and which warnings are doubts"},
+	{"scenarios/internal/judge", to("internal/verdict"), "quotes no failure of a control run that the test accepts"},
 	{"scenarios/internal/judge", to("internal/histories/declared"), "tells the requests of peers from those of a coordinator"},
 	{"scenarios/campaign", to("scenarios/internal/judge"), "sums up the ledgers"},
 	{"scenarios/internal/crosscheck", to("scenarios/internal/judge"), "has it count what ZooKeeper never promised"},

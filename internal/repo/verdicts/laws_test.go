@@ -102,6 +102,8 @@ func (h hunt) brokenByPass(k Kind) law {
 		return mistakesFail
 	case k == Invariant, k == TwoHolders && !h.Has("data-loss"):
 		return safetyFails
+	case h.strict == 1 && h.says(`a control run.* broke`): // level 1 gains no cases, and earlier releases made no such run
+		return ""
 	case h.strict > 0 && !(excused && h.mayBeHarmless(k)):
 		return strictNeedsProof
 	}

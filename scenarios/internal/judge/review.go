@@ -43,7 +43,7 @@ var reviews = []review{
 // Review rules again on the findings and the doubts of a run, with the evidence of its control runs.
 func Review(out *outcome.Outcome, c Controls) {
 	stoppedEarly.takeBack(out, c.lacksStopped)
-	allRunningControl.quoteOwnFailures(out, c.AllRunning)
+	c.quoteOwnFailures(out)
 	for _, row := range reviews {
 		if row.clears != nil {
 			out.Reinstate(func(d outcome.Doubt) bool { return row.clears(c, d) })
