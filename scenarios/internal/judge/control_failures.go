@@ -22,7 +22,7 @@ func QuoteFailuresWithoutFaults(out, control *outcome.Outcome, accepted []string
 	}
 }
 
-// quoteOwnFailures does the same for the run in which all clients go on.
+// quoteOwnFailures warns of those in the run in which all clients go on. It does not know what the test accepts.
 func (c Controls) quoteOwnFailures(out *outcome.Outcome) {
 	for _, f := range ownFailures(c.AllRunning) {
 		quote(out, f, "a control run, in which no client was stopped before the others,",
