@@ -62,7 +62,7 @@ BENCH_PACKAGES = $(shell go list -f '{{range .TestGoFiles}}{{$$.Dir}}/{{.}} {{en
 	sed 's|$(CURDIR)/|./|g' | xargs grep -l '^func Benchmark' | xargs -r -n 1 dirname | sort -u)
 
 # The commit that make last-release compares with.
-LAST_RELEASE = 7be64f90
+LAST_RELEASE = d2205fc6
 
 # The oldest Go release that go.mod allows. The go command downloads it.
 OLDER = go1.25.8

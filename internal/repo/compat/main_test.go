@@ -57,6 +57,9 @@ var releases = []*release{
 	{commit: "7be64f90", samples: "7be64f90", processes: true, libraries: true, hunts: map[string][]string{
 		"attempt": {"beat.yaml"}, "process-crash": {"starter.yaml"}, "background-crash": {"watcher.yaml"},
 	}},
+	{commit: "d2205fc6", samples: "d2205fc6", processes: true, libraries: true, hunts: map[string][]string{
+		"assert-always": {"seat.yaml"}, "habit-stopped": {"lister.yaml"}, "set-lost": {"redis.yaml"},
+	}},
 }
 
 // forEachRelease runs a parallel subtest for each.
