@@ -2,7 +2,7 @@ package engine
 
 const (
 	// Latest is the engine of newly drawn plans.
-	Latest = 13
+	Latest = 14
 	// oldest is the first engine with real processes. A plan that names an earlier one, or none, has its rules.
 	oldest = 5
 )
