@@ -135,7 +135,7 @@ help:
 	@echo '  make race                run the tests that use goroutines with the race detector'
 	@echo '  make determinism         compare the digests of all deterministic scenarios across processes and with a race build'
 	@echo '  make determinism-tier-b  compare the digests of the scenario lock across processes, in tier B'
-	@echo '  make compat              check the API, flags and stored files of each release; type-check for other platforms'
+	@echo '  make compat              check the manual of the last release, and the stored files of each; type-check for other platforms'
 	@echo '  make arm64-vet           build the command for linux/arm64, and vet the packages that have files for it'
 	@echo '  make examples            lint and test these modules in examples/: $(EXAMPLES)'
 	@echo '  make etcd                lint examples/etcd and run a few seeds, in tier B'

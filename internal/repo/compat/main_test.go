@@ -15,7 +15,7 @@ import (
 
 const modulePath = "github.com/zoobreak/zoobreak"
 
-// release is a commit whose API and stored files must keep working.
+// release is a commit whose stored files must keep opening.
 type release struct {
 	commit  string
 	samples string // its directory below -samples

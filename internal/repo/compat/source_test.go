@@ -40,8 +40,3 @@ func moduleWith(t *testing.T, declarations string) string {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "p.go"), []byte("package p\n"+declarations), 0o666))
 	return dir
 }
-
-func addPackage(t *testing.T, module, name, declarations string) {
-	require.NoError(t, os.Mkdir(filepath.Join(module, name), 0o777))
-	require.NoError(t, os.WriteFile(filepath.Join(module, name, "p.go"), []byte("package "+name+"\n"+declarations), 0o666))
-}
