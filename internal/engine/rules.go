@@ -90,6 +90,12 @@ type Rules struct {
 	// LostMessagesArrive lets through the ZooKeeper request or reply of a real process that a reset is meant to lose.
 	LostMessagesArrive bool
 
+	// The clients of a Go test that are processes.
+	GoClientsLoseFiles  bool // each incarnation has new temporary directories, and a power loss empties /tmp
+	GoSetupUnchecked    bool // a failure before Hunt is ignored, and an exit with 0 before it is a crash like any other
+	GoClientsExpand     bool // ${NAME} in their arguments and variables is replaced, as in a scenario file
+	GoClientsNeedNonPIE bool // the runtime of a position-independent test binary is not read
+
 	// EtcdSnapshotsUnsynced leaves it to etcd to sync a received database, in the cluster that examples/etcd has for users' clients.
 	EtcdSnapshotsUnsynced bool
 

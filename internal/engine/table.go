@@ -82,6 +82,11 @@ func For(engine int) Rules {
 		PingsPassHolds:        until(9),
 		BackoffOnlyInClusters: until(9),
 
+		GoClientsLoseFiles:  until(13),
+		GoSetupUnchecked:    until(13),
+		GoClientsExpand:     until(13),
+		GoClientsNeedNonPIE: until(13),
+
 		BasicSockets:    until(5),
 		StoppedResolve:  until(7),
 		SharedHostNames: until(5),
