@@ -56,7 +56,14 @@ func runLater(s *Scenario, p *Plan, o Options, seen *view.View, passed *outcome.
 	with := func(realTimes bool) (*outcome.Outcome, bool) {
 		later := *p
 		later.Checkout = seen.Later(p.startDate(), realTimes)
-		return run(s.forPlan(&later), &later, o, s.prepareArchives(&later), s.forPlan(&later).newView(&later))
+		archives := s.prepareArchives(&later)
+		v := s.forPlan(&later).newView(&later)
+		out, clean := run(s.forPlan(&later), &later, o, archives, v)
+		if out.Plan != nil { // the run had all of PATH, and its plan may be committed as the original of a finding
+			later.Checkout.Path = v.Checkout().Path
+			out.Plan = later.JSON()
+		}
+		return out, clean
 	}
 	return recheckPass(passed, seen.OutdatedCache(), with)
 }

@@ -150,3 +150,17 @@ func TestMakeInAPlanOfEngine8GivesAWarning(t *testing.T) {
 	require.Len(t, warnings, 1)
 	assert.EqualValues(t, "build-in-run", warnings[0].Kind)
 }
+
+func TestThePlanOfARepeatWithRealTimesHasNoUnusedDirectory(t *testing.T) {
+	realproc.Need(t)
+	dir := checkOut(t, "p", 0o755, "data")
+	t.Setenv("PATH", "/opt/unused/bin:"+os.Getenv("PATH"))
+	const script = "#!/bin/sh\ncat cache >/dev/null\n[ $(stat -c %Y data) -lt 1600000000 ] || echo zoobreak: fail the data is newer\nsleep 999"
+	require.NoError(t, os.WriteFile(dir+"/run", []byte(script), 0o755))
+	require.NoError(t, os.WriteFile(dir+"/cache", []byte("1690000000"), 0o644))
+	require.NoError(t, os.Chtimes(dir+"/cache", time.Time{}, time.Unix(1_690_000_000, 0)))
+	out := runIn(t, dir, scenarios.Engine)
+	require.NotEmpty(t, out.Findings())
+	assert.Contains(t, string(out.Plan), `"checkout"`)
+	assert.NotContains(t, string(out.Plan), "/opt/unused")
+}

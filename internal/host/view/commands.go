@@ -101,15 +101,25 @@ func (v *View) NotePrinted(line string) {
 	}
 }
 
+// NoteFound records that a program has looked up a real file. A search of PATH begins in Commands, so the name of a command
+// is known by then. V may be nil.
+func (v *View) NoteFound(file string) {
+	if v == nil {
+		return
+	}
+	if _, isCommand := v.commands[path.Base(file)]; isCommand && !slices.Contains(v.reached, file) {
+		v.reached = append(v.reached, file)
+	}
+}
+
 // usedPath returns the PATH for a saved plan, which users publish. A directory from which the run took nothing becomes a missing
 // one of the same length, because the size of the environment moves what a program has on its stack.
 func (v *View) usedPath() string {
 	var used []string
 	for command, found := range v.commands {
-		for _, file := range found {
-			used = append(used, path.Dir(v.Real(file)))
-			if !isScript(v.Real(file)) { // a script may be a wrapper of the next
-				break
+		for i, file := range found {
+			if i == 0 || slices.Contains(v.reached, v.Real(file)) { // the first may be a wrapper of the next
+				used = append(used, path.Dir(v.Real(file)))
 			}
 		}
 		if len(found) == 0 {
@@ -118,12 +128,23 @@ func (v *View) usedPath() string {
 	}
 	dirs := filepath.SplitList(v.shownPath)
 	for i, dir := range dirs {
-		isNeeded := slices.Contains(used, resolve(v.Real(dir))) || slices.Contains(v.printed, dir)
-		if path.IsAbs(dir) && !isNeeded && !slices.Contains(standardDirs, dir) {
+		switch {
+		case slices.Contains(standardDirs, dir) || slices.Contains(v.printed, dir):
+		case path.IsAbs(dir) && !slices.Contains(used, resolve(v.Real(dir))):
 			dirs[i] = "/" + strings.Repeat("_", len(dir)-1)
+		case !path.IsAbs(dir) && !v.usesRelative(dir, used):
+			dirs[i] = strings.Repeat("_", len(dir))
 		}
 	}
 	return strings.Join(dirs, ":")
+}
+
+// usesRelative reports whether a relative directory of PATH may have supplied a command, from any working directory.
+// One that only leads upward names nothing, and counts as used.
+func (v *View) usesRelative(dir string, used []string) bool {
+	names := path.Join("/", dir)
+	supplied := func(file string) bool { return strings.HasSuffix(path.Dir(file), names) }
+	return names == "/" || slices.Contains(used, resolve(v.Real(path.Join(v.project, dir)))) || slices.ContainsFunc(v.reached, supplied)
 }
 
 // dirsWith returns the real directories of the user's PATH that have a file, such as one that a shell reads with ".".
@@ -134,17 +155,6 @@ func (v *View) dirsWith(name string) (dirs []string) {
 		}
 	}
 	return dirs
-}
-
-func isScript(file string) bool {
-	f, err := os.Open(file)
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	var head [2]byte
-	n, _ := f.Read(head[:]) // a shorter file is none
-	return string(head[:n]) == "#!"
 }
 
 // findSourced finds a file in the user's PATH that is not executable. A shell's "." accepts one.

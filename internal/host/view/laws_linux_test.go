@@ -61,6 +61,23 @@ func TestASavedPathHasOnlyTheDirectoriesThatTheRunUsed(t *testing.T) {
 	assert.Equal(t, top+"/private/other", replay.Link(Commands+"/other"), "an edited program still finds its commands")
 }
 
+func TestASavedPathHasWhatAWrapperOrARelativeDirectoryHasSupplied(t *testing.T) {
+	top := tree(t, "shims/tool", "wrapped/tool", "private/tool", "project/sub/node_modules/.bin/lint")
+	for _, dir := range []string{"/shims", "/wrapped", "/private"} {
+		require.NoError(t, os.WriteFile(top+dir+"/tool", []byte("#!/bin/sh\n"), 0o755))
+	}
+	path := strings.ReplaceAll("@/shims:@/wrapped:@/private:~/private/bin:node_modules/.bin:.", "@", top)
+	v := New(Config{Project: top + "/project", Path: path})
+	v.Link(Commands + "/tool")
+	v.NoteFound(top + "/wrapped/tool")
+	v.Link(Commands + "/lint")
+	v.NoteFound(top + "/project/sub/node_modules/.bin/lint")
+	saved := v.Checkout()
+	assert.NotContains(t, saved.Path, "private")
+	assert.Regexp(t, `/shims:.*/wrapped:/_+:_+:node_modules/\.bin:\.:`, saved.Path)
+	assert.Len(t, New(Config{Project: top + "/project", Path: path, Saved: saved}).SearchPath(), len(v.SearchPath()))
+}
+
 func TestAfterAnEditAPlanHasThePathOfNewRuns(t *testing.T) {
 	top := tree(t, "private/other", "project/a")
 	c := Config{Project: top + "/project", Path: top + "/private"}

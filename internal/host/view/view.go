@@ -69,6 +69,7 @@ type View struct {
 	shownDirs []string // its real directories
 	path      []string // those of the user's PATH
 	commands  map[string][]string
+	reached   []string // the real files with the name of such a command that programs have found
 	printed   []string // the directories of shownPath that programs have printed
 	prefixes  []string // the real directories above those of the linked commands, in the order of their first use
 }

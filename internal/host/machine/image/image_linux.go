@@ -164,6 +164,9 @@ func (m *Image) lookupReal(name string) (fs.Info, bool) {
 		}
 		return fs.Info{}, false
 	}
+	if !isUnpacked {
+		m.attributes.NoteFound(file)
+	}
 	info := fs.Info{Mode: st.Mode, Modified: time.Unix(st.Mtim.Unix())}
 	switch st.Mode & fs.TypeMask {
 	case fs.TypeRegular:
