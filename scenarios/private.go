@@ -22,6 +22,9 @@ type moduleMethods struct {
 	// Sources have those that are written in other languages.
 	Sources []properties.Source
 
+	// FormerName, if set, is a name that earlier releases gave to the scenario's file, and to other files too.
+	FormerName string
+
 	// Settings are those that Apply was last given.
 	Settings settings.Resolved
 	// Until is the latest start of a fault, if a scenario file has stated one.
@@ -41,6 +44,11 @@ type moduleMethods struct {
 
 // HasGoProcesses reports whether the clients are real processes of a Go test.
 func (m moduleMethods) HasGoProcesses() bool { return m.GoFailures != nil }
+
+// Owns reports whether a plan that names a scenario may be one of s.
+func (m moduleMethods) Owns(s *Scenario, scenario string) bool {
+	return scenario == s.Name || scenario != "" && scenario == m.FormerName
+}
 
 // Restrict is Scenario.restrict.
 func (moduleMethods) Restrict(s *Scenario, p *Plan) { s.restrict(p) }

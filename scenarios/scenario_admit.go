@@ -25,7 +25,7 @@ func (s *Scenario) Admit(p *Plan) error {
 	if err := p.Validate(); err != nil {
 		return err
 	}
-	if p.Scenario != s.Name {
+	if !private.Of(s).Owns(s, p.Scenario) {
 		return fmt.Errorf("the plan is for scenario %q, not for %q", p.Scenario, s.Name)
 	}
 	if p.hasNoService() != (s.Service == noService) {

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -54,6 +55,11 @@ func lookUp(name string) (*scenarios.Scenario, error) {
 			return s, nil
 		}
 	}
+	for _, s := range fromFiles() {
+		if private.Of(s).Owns(s, name) {
+			return s, nil
+		}
+	}
 	if isApache(name) {
 		return findApache(name)
 	}
@@ -70,6 +76,7 @@ func lookUp(name string) (*scenarios.Scenario, error) {
 // choose returns the scenarios with these names, each of which may be a pattern, such as
 // recipe-*. One that is named twice is there once.
 func choose(names []string) (chosen []*scenarios.Scenario, err error) {
+	files := map[string]string{} // by the name of their scenario
 	for _, name := range names {
 		before := len(chosen)
 		for _, s := range everything() {
@@ -86,6 +93,12 @@ func choose(names []string) (chosen []*scenarios.Scenario, err error) {
 		s, err := find(name)
 		if err != nil {
 			return nil, err
+		}
+		if isScenarioFile(name) {
+			if other := files[s.Name]; other != "" && !slices.Contains(chosen, s) {
+				return nil, usage("the scenarios of %s and %s are both called %s; give one of them another \"name\"", other, name, s.Name)
+			}
+			files[s.Name] = name
 		}
 		chosen = append(chosen, s)
 	}

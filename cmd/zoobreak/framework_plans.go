@@ -18,7 +18,7 @@ func (t *frameworkTest) savedPlans() (files []string, _ error) {
 		if !exists(folder) || slices.ContainsFunc(t.test.folders[:i], isSameDir(folder)) {
 			continue
 		}
-		plans, notes, err := t.runner.plansOf(t.scenario.Name, filepath.Clean(folder))
+		plans, notes, err := t.runner.plansOf(t.scenario.Scenario, filepath.Clean(folder))
 		if err != nil {
 			return nil, usage("%v", err)
 		}

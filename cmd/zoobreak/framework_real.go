@@ -99,7 +99,7 @@ func (t *frameworkTest) realReplayOf(file string) (*realrun.Replay, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.Name != r.Plan.Scenario {
+	if !private.Of(s).Owns(s, r.Plan.Scenario) {
 		return nil, usage("%s is a plan of the scenario %s, and the test runs %s", t.test.shownPath(file), r.Plan.Scenario, s.Name)
 	}
 	return t.test.real.replayOf(s, r)

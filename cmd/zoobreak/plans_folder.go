@@ -73,7 +73,7 @@ func (f *plansFlags) runFolders(c *cobra.Command, folders []string) error {
 	}
 	var all []keptLine
 	for _, folder := range folders {
-		files, notes, err := f.plansOf(s.Name, folder)
+		files, notes, err := f.plansOf(s, folder)
 		if err != nil {
 			return usage("%v", err)
 		}
@@ -221,7 +221,7 @@ func (f *plansFlags) open(r *campaign.Repro) (*scenarios.Scenario, *worker.Pool,
 	s, err := f.scenarioFor(r.Plan.Clients)
 	switch {
 	case err != nil:
-	case s.Name != r.Plan.Scenario:
+	case !private.Of(s).Owns(s, r.Plan.Scenario):
 		err = fmt.Errorf("it is a plan of the scenario %s, and what follows \"--\" is %s", r.Plan.Scenario, s.Name)
 	case s.HasInProcessGuests():
 		err = errors.New("its scenario has in-process guests; use replay")

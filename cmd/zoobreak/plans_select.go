@@ -10,20 +10,20 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
-
-	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
-// plansOf lists the plans of a folder that the named scenario must run, and returns a note about those that it leaves out.
+// plansOf lists the plans of a folder that a scenario must run, and returns a note about those that it leaves out.
 //
 // Scenarios may share a folder. But the plans of a scenario that was renamed must not stop running unnoticed. So a plan is
-// left out only if its scenario is known to exist, or if the named scenario has plans here too.
-func (f *plansFlags) plansOf(scenario, folder string) (files []string, notes []reports.Warning, err error) {
+// left out only if its scenario is known to exist, or if this scenario has plans here too.
+func (f *plansFlags) plansOf(s *scenarios.Scenario, folder string) (files []string, notes []reports.Warning, err error) {
 	files, err = campaign.PlansIn(folder)
 	if errors.Is(err, fs.ErrNotExist) && isProposedFolder(folder) {
 		return nil, []reports.Warning{regression.Warning(warnings.PlanUntested, folder, "%s does not exist yet; a finding's \"%s\" command creates it", folder, toKeep)}, nil
@@ -34,16 +34,27 @@ func (f *plansFlags) plansOf(scenario, folder string) (files []string, notes []r
 	plans := map[string][]string{} // by scenario
 	for _, file := range files {
 		if r, err := campaign.ReproOf(file); err == nil {
-			plans[r.Plan.Scenario] = append(plans[r.Plan.Scenario], file)
+			owner := f.ownerOf(r.Plan, s)
+			plans[owner] = append(plans[owner], file)
 		}
 	}
 	for _, other := range slices.Sorted(maps.Keys(plans)) {
-		if other != scenario && (len(plans[scenario]) > 0 || f.scenarioExists(other)) {
+		if other != s.Name && (len(plans[s.Name]) > 0 || f.scenarioExists(other)) {
 			notes = append(notes, regression.Warning(warnings.PlanUntested, other, "not run: %s of the scenario %s in %s", count(len(plans[other]), "plan"), other, folder))
 			files = slices.DeleteFunc(files, func(file string) bool { return slices.Contains(plans[other], file) })
 		}
 	}
 	return files, append(notes, regression.Strays(folder)...), nil
+}
+
+// ownerOf returns the name of a plan's scenario. Nothing says which file a plan with a shared name came from, so each file that
+// had the name runs it, unless the plan is too new for that and a file has the name today.
+func (f *plansFlags) ownerOf(p *scenarios.Plan, s *scenarios.Scenario) string {
+	const lastWithSharedNames = 13
+	if p.Scenario != s.Name && private.Of(s).Owns(s, p.Scenario) && (p.Engine <= lastWithSharedNames || !f.scenarioExists(p.Scenario)) {
+		return s.Name
+	}
+	return p.Scenario
 }
 
 // isProposedFolder reports whether a folder is, or is below, the one in which reports propose to keep plans. It is missing until
@@ -63,19 +74,10 @@ func (f *plansFlags) scenarioExists(name string) bool {
 	for _, dir := range dirs {
 		entries, _ := os.ReadDir(dir) // a directory that cannot be listed shows no scenario
 		for _, e := range entries {
-			if isScenarioFile(e.Name()) && declaredName(filepath.Join(dir, e.Name())) == name {
+			if isScenarioFile(e.Name()) && private.Of(new(spec.File)).DeclaredName(filepath.Join(dir, e.Name())) == name {
 				return true
 			}
 		}
 	}
 	return false
-}
-
-// declaredName returns the name of a file's scenario. It does not build the scenario, whose programs may not be installed.
-func declaredName(file string) string {
-	var header struct{ Name string }
-	if text, err := memlimit.ReadFile(file); err != nil || yaml.Unmarshal(text, &header) != nil {
-		return ""
-	}
-	return cmp.Or(header.Name, strings.TrimSuffix(filepath.Base(file), filepath.Ext(file)))
 }

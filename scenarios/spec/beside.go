@@ -70,7 +70,7 @@ func readBeside(file []byte, name string, clients []byte, r settings.Request) (*
 		}
 		return err
 	}
-	s, f, err := read(joined, dir, "", additions{request: r})
+	s, f, err := read(joined, dir, defaultName{name: unnamed}, additions{request: r})
 	if err != nil {
 		return nil, nil, inFile(err)
 	}

@@ -66,7 +66,7 @@ func readCompose(name, dir string, added additions) (*scenarios.Scenario, *File,
 		}
 		return err
 	}
-	s, f, err := read(fmt.Appendf(nil, `{"compose": %s}`, quoted(filepath.Base(name))), dir, "compose", added)
+	s, f, err := read(fmt.Appendf(nil, `{"compose": %s}`, quoted(filepath.Base(name))), dir, nameOfComposeFile(name), added)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, withoutPlace(err))
 	}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -82,7 +81,7 @@ func readText(text []byte, name string, added additions) (*scenarios.Scenario, *
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, err)
 	}
-	s, f, err := read(text, dir, strings.TrimSuffix(filepath.Base(name), extension), added)
+	s, f, err := read(text, dir, nameOfFile(name), added)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, err)
 	}
@@ -90,10 +89,12 @@ func readText(text []byte, name string, added additions) (*scenarios.Scenario, *
 }
 
 // Read makes the scenario that a JSON text describes. An error names the line and the field.
-func Read(text []byte) (*scenarios.Scenario, *File, error) { return read(text, ".", "", additions{}) }
+func Read(text []byte) (*scenarios.Scenario, *File, error) {
+	return read(text, ".", defaultName{name: unnamed}, additions{})
+}
 
-// read takes the directory and the name of the file, without its extension.
-func read(text []byte, dir, name string, added additions) (*scenarios.Scenario, *File, error) {
+// read takes the directory of the file.
+func read(text []byte, dir string, byDefault defaultName, added additions) (*scenarios.Scenario, *File, error) {
 	text = withoutNeedlessQuotes(text)
 	only, err := decode(text, dir, added)
 	if err != nil {
@@ -114,8 +115,8 @@ func read(text []byte, dir, name string, added additions) (*scenarios.Scenario, 
 	f := Of(base)
 	if f.Name = ""; len(only.Roles) == 0 {
 		f.Summary = ""
-	} else if f.Name = "programs"; plainName.MatchString(name) && !builtInNames()[name] {
-		f.Name = name
+	} else {
+		f.Name = byDefault.name
 	}
 	if err := newDecoder().Decode(text, f); err != nil { // again, so that what the file leaves out keeps the value of the base
 		return nil, nil, err
@@ -127,6 +128,9 @@ func read(text []byte, dir, name string, added additions) (*scenarios.Scenario, 
 		return nil, nil, jsonplace.At(text, path, err)
 	}
 	s := f.scenario(base)
+	if f.Name == byDefault.name {
+		private.Of(s).FormerName = byDefault.former
+	}
 	expected := strings.Fields(strings.ReplaceAll(f.Expects, ",", " "))
 	private.Of(s).Expected = func(found outcome.Finding) bool { return slices.Contains(expected, found.Rule) }
 	if len(f.Roles) > 0 { // only a file that states it is limited by it
@@ -236,8 +240,6 @@ func drawable(s *scenarios.Scenario) error {
 	}
 	return nil
 }
-
-var plainName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]*$`)
 
 // flaw says what makes no sense, and at which path.
 func (f *File) flaw(base *scenarios.Scenario) (path string, err error) {

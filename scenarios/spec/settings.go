@@ -29,7 +29,7 @@ func (fileSource) ReadFileWith(name string, r settings.Request) (*scenarios.Scen
 
 // ReadWith is Read with the settings of a command.
 func (fileSource) ReadWith(text []byte, r settings.Request) (*scenarios.Scenario, *File, error) {
-	return read(text, ".", "", additions{request: r})
+	return read(text, ".", defaultName{name: unnamed}, additions{request: r})
 }
 
 // JSON returns the whole file, with the settings that are no fields of it.
