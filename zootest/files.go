@@ -42,13 +42,18 @@ func givenPlan() string {
 	return inPackage(*planFlag)
 }
 
-// findingName is what the plan and the report of a finding are called. A hash keeps those of a<b and a>b apart.
-func findingName(test string, f campaign.Found) string {
+// fileStem begins the names of a test's files. A hash keeps those of the subtests a<b and a>b apart, and those of a/b and a-b.
+func fileStem(test string) string {
 	name := campaign.FileName(test)
-	if name != strings.ReplaceAll(test, "/", "-") {
+	if name != strings.Replace(test, "/", "-", 1) {
 		name += fmt.Sprintf("-%04x", uint16(crc32.ChecksumIEEE([]byte(test))))
 	}
-	name += "-" + f.ID()
+	return name
+}
+
+// findingName is what the plan and the report of a finding are called.
+func findingName(test string, f campaign.Found) string {
+	name := fileStem(test) + "-" + f.ID()
 	if f.Finding.Rule == failedRule { // all assertions have one signature, and the plan of one that was mended must stay
 		name += fmt.Sprintf("-%08x", crc32.ChecksumIEEE(f.Plan.JSON()))
 	}

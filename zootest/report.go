@@ -80,7 +80,7 @@ func (h *hunt) reportRun() {
 	root, err := filepath.Abs(out(h.t))
 	refuse(h.t, "report", err)
 	refuse(h.t, "report", campaign.MakeOut(root))
-	dir := filepath.Join(root, campaign.FileName(h.t.Name()+"-seed-"+o.Seed))
+	dir := filepath.Join(root, fileStem(h.t.Name())+campaign.FileName("-seed-"+o.Seed))
 	again := h.replayCommand(filepath.Join(dir, campaign.PlanFile))
 	refuse(h.t, "report", reportdir.Run(dir, h.scenario, o, again.String()))
 	printable.Fprintf(os.Stdout, "zootest: %s, seed %s, the whole run:\n", h.t.Name(), o.Seed)

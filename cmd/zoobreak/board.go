@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -54,9 +55,10 @@ func (b *board) end(s campaign.Summary, interrupted bool) error {
 	return b.write()
 }
 
-// write leaves the word in the directory if there is one: nobody watches one that is not there.
+// write saves the progress for the command ui. A hunt does without that if the directory is missing, or the user has a file of that name.
 func (b *board) write() error {
-	if _, err := os.Stat(b.p.dir); errors.Is(err, fs.ErrNotExist) {
+	file := filepath.Join(b.p.dir, reports.ProgressFile)
+	if _, err := os.Stat(b.p.dir); errors.Is(err, fs.ErrNotExist) || ownfiles.Check(file) != nil {
 		return nil
 	}
 	s, w := b.summary, &b.word
@@ -68,7 +70,7 @@ func (b *board) write() error {
 		printSummary(&account, w.Speed, s, b.found)
 		w.Account = strings.TrimSpace(account.String())
 	}
-	return campaign.WriteFile(filepath.Join(b.p.dir, reports.ProgressFile), campaign.Encode(w))
+	return ownfiles.WriteFile(file, campaign.Encode(w))
 }
 
 // share is how much of what was to be run is behind the hunt.

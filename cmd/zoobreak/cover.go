@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
 	"github.com/zoobreak/zoobreak/internal/cli/self"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -140,6 +141,8 @@ func printCode(w io.Writer, code *reports.CodeCoverage, branches int) {
 func (p *printer) profile(tally *codecov.Tally) {
 	file := filepath.Join(p.dir, reports.ProfileFile)
 	if tally != nil && campaign.MakeOut(p.dir) == nil { // writing the report says why the directory cannot be used
-		campaign.WriteFile(file, tally.Profile())
+		if err := ownfiles.Replace(file, tally.Profile()); err != nil {
+			warnNow(p.c.ErrOrStderr(), warnings.NotSaved, "the coverage profile is not saved: %v", err)
+		}
 	}
 }

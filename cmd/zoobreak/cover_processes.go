@@ -86,7 +86,10 @@ func (f huntFlags) huntAndCover(ctx context.Context, cfg campaign.Config, announ
 func (f huntFlags) measure(ctx context.Context, hunted []*scenarios.Scenario, runs []worker.Request) ([]cover.Result, error) {
 	target, name := f.coverTarget(hunted)
 	dir := filepath.Join(f.out, coverageFolder)
-	if err := cmp.Or(campaign.MakeOut(f.out), os.MkdirAll(dir, 0o777)); err != nil {
+	if err := campaign.MakeOut(f.out); err != nil {
+		return nil, err
+	}
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return nil, err
 	}
 	session, err := cover.Begin(ctx, target)

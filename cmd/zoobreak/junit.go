@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
@@ -28,7 +29,7 @@ func saveJUnit(file, out string, all []*scenarios.Scenario, summary campaign.Sum
 	if err := export.JUnit(&b, suites); err != nil {
 		return err
 	}
-	return campaign.WriteFile(file, b.Bytes())
+	return ownfiles.WriteNamed(file, b.Bytes())
 }
 
 // suite follows the verdict on the scenario: it has a failure or an error exactly if that is no pass.

@@ -1,16 +1,20 @@
 package main
 
 import (
+	"cmp"
+	"errors"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -26,7 +30,7 @@ func saveOutput(o *outcome.Outcome, dir string) error {
 	}
 	defer root.Close()
 	for _, f := range o.History.Files {
-		if err := writeBelow(root, f.Name, f.Content); err != nil && !strings.Contains(f.Name, "/") { // a log's name may be too long here
+		if err := writeBelow(root, f.Name, f.Content); isFull(err) || err != nil && !strings.Contains(f.Name, "/") { // a log's name may be too long here
 			return err
 		}
 	}
@@ -39,6 +43,8 @@ func saveOutput(o *outcome.Outcome, dir string) error {
 	}
 	return nil
 }
+
+func isFull(err error) bool { return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) }
 
 // alias gives a file that is named for a host's number a second name, after the host's own.
 func alias(root *os.Root, file, name string) {
@@ -60,10 +66,11 @@ func emptyRoot(dir string) (*os.Root, error) {
 
 // writeBelow writes a plain file, whatever mode the program gave it. The name has slashes.
 func writeBelow(root *os.Root, name string, content []byte) error {
-	if err := root.MkdirAll(path.Dir(name), 0o777); err != nil {
-		return err
+	err := cmp.Or(root.MkdirAll(path.Dir(name), 0o777), root.WriteFile(name, content, 0o666))
+	if isFull(err) {
+		root.Remove(name)
 	}
-	return root.WriteFile(name, content, 0o666)
+	return ownfiles.WriteError(filepath.Join(root.Name(), name), err)
 }
 
 // outputFiles lists what saveOutput has written, relative to the directory. The output of processes comes before their log files.

@@ -2,13 +2,16 @@ package main
 
 import (
 	"bytes"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/page"
@@ -59,7 +62,7 @@ func renderOverview(dir string, o *reports.Campaign) (err error) {
 	if err := page.Overview(&b, o, p); err != nil {
 		return err
 	}
-	return campaign.WriteFile(filepath.Join(dir, reports.CampaignPage), b.Bytes())
+	return ownfiles.Replace(filepath.Join(dir, reports.CampaignPage), b.Bytes())
 }
 
 // reportCampaign writes the page again, and each plot as files. A hunt does without those, which take longer than
@@ -72,15 +75,24 @@ func reportCampaign(c *cobra.Command, dir string) error {
 	if err != nil {
 		return usage("%v", err)
 	}
+	pictures := map[string][]byte{}
 	for _, f := range []plots.Format{plots.SVG, plots.PNG} {
 		all, err := plots.Campaign(o, f)
 		if err != nil {
 			return internal(err)
 		}
 		for name, picture := range all {
-			if err := campaign.WriteFile(filepath.Join(dir, name+"."+string(f)), picture); err != nil {
-				return internal(err)
-			}
+			pictures[filepath.Join(dir, name+"."+string(f))] = picture
+		}
+	}
+	files := slices.Sorted(maps.Keys(pictures))
+	slices.Reverse(files) // a PNG is recognized by its SVG, so that comes first, and all are checked before any is written
+	if err := ownfiles.Check(files...); err != nil {
+		return usage("%v", err)
+	}
+	for _, file := range files {
+		if err := ownfiles.WriteFile(file, pictures[file]); err != nil {
+			return internal(err)
 		}
 	}
 	return tellReport(c, reports.Printable(o.Headline()), dir, reports.CampaignPage)

@@ -287,7 +287,7 @@ func savePlansJUnit(file string, all []keptLine) error {
 	if err := export.JUnit(&b, []export.Suite{suite}); err != nil {
 		return err
 	}
-	return campaign.WriteFile(file, b.Bytes())
+	return ownfiles.WriteNamed(file, b.Bytes())
 }
 
 // needsItsProgram says so if a folder that was given without "--" has the plans of a program.

@@ -1,12 +1,15 @@
 package main
 
 import (
+	"bytes"
+	"fmt"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/play"
@@ -92,7 +95,7 @@ func (p *player) run(plan *scenarios.Plan) (*outcome.Outcome, error) {
 func (p *player) save(plan *scenarios.Plan, o *outcome.Outcome, broken *outcome.Finding) (again string, err error) {
 	name := "play-" + p.scenario.Name
 	if p.report = ""; broken == nil {
-		file := filepath.Join(p.out, name+".json")
+		file := filepath.Join(p.out, p.freeName(name, ".json", plan))
 		if err := campaign.MakeOut(p.out); err != nil {
 			return "", err
 		}
@@ -100,17 +103,37 @@ func (p *player) save(plan *scenarios.Plan, o *outcome.Outcome, broken *outcome.
 		if isScenarioFile(p.named) {
 			again = inTier(zoobreak("run", cmdline.Path(p.named), "--plan", file), p.scenario.Tier())
 		}
-		return again.String(), campaign.WriteFile(file, plan.JSON())
+		return again.String(), ownfiles.Replace(file, plan.JSON())
 	}
 	found := campaign.Seen(p.scenario, plan, o, *broken)
-	if err := found.SaveAs(p.out, name+"-"+found.ID()); err != nil {
+	name = p.freeName(name+"-"+found.ID(), "", plan)
+	if err := found.SaveAs(p.out, name); err != nil {
 		return "", err
 	}
-	dir := filepath.Join(p.out, name+"-"+found.ID())
+	dir := filepath.Join(p.out, name)
 	p.report = "../" + filepath.Base(dir) + "/" + campaign.PageFile
 	if err := keepScenario(p.scenario, dir); err != nil {
 		return "", err
 	}
 	_, err = render(dir)
 	return replayOf(dir, p.scenario.Tier()).String(), err
+}
+
+// freeName numbers the games of a scenario, so that none replaces another. A game that is played again keeps its name.
+func (p *player) freeName(stem, extension string, plan *scenarios.Plan) string {
+	name := stem + extension
+	for n := 2; exists(filepath.Join(p.out, name)) && !holdsPlan(filepath.Join(p.out, name), plan); n++ {
+		name = fmt.Sprint(stem, "-", n, extension)
+	}
+	return name
+}
+
+// holdsPlan ignores what saving adds to a plan.
+func holdsPlan(path string, plan *scenarios.Plan) bool {
+	old, _, err := campaign.LoadPlan(path)
+	if err != nil {
+		return false
+	}
+	old.Checkout, old.Architecture = plan.Checkout, plan.Architecture
+	return bytes.Equal(old.Compact(), plan.Compact())
 }

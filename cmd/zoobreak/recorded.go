@@ -21,6 +21,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
 	"github.com/zoobreak/zoobreak/internal/histories/jepsen"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -147,7 +148,7 @@ func (r *recorded) convert(c *cobra.Command, file string) error {
 		err = r.log.WriteLines(&b)
 	}
 	if err == nil {
-		err = os.WriteFile(file, b.Bytes(), 0o666)
+		err = ownfiles.WriteNamed(file, b.Bytes())
 	}
 	if err != nil {
 		return usage("--out: %v", err)

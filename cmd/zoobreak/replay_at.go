@@ -126,13 +126,17 @@ func (s saved) runUntil(at clock.Instant, stopped func([]trap.Host) error) (err 
 
 // saveHosts writes a directory for each host. All files are copied before any program runs again.
 func saveHosts(dir string, hosts []trap.Host) (all []stoppedProcess, err error) {
-	root, err := emptyRoot(dir)
+	if err := os.MkdirAll(dir, 0o777); err != nil {
+		return nil, err
+	}
+	root, err := os.OpenRoot(dir)
 	if err != nil {
 		return nil, err
 	}
 	defer root.Close()
 	for _, h := range hosts {
-		if len(h.Output) > 0 { // it has started
+		err = errors.Join(err, root.RemoveAll(h.FileName())) // what the user has put beside the hosts stays
+		if len(h.Output) > 0 {                               // it has started
 			err = errors.Join(err, writeBelow(root, h.FileName()+"/output.log", h.Secrets.Bytes(h.Output)), copyChanges(root, h))
 		}
 	}

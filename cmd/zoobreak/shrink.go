@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
@@ -127,14 +128,14 @@ func (s saved) shrink(c *cobra.Command, t campaign.Triager) (f campaign.Found, e
 
 func (s saved) writeTest(f campaign.Found, file string) error {
 	if s.test == nil {
-		return campaign.WriteFile(file, usertest.InlineBuiltIn(f.Repro(""), f.ID()))
+		return ownfiles.WriteNamed(file, usertest.InlineBuiltIn(f.Repro(""), f.ID()))
 	}
 	f.Tags = s.test.Tags
 	text, err := s.test.Inline(f.Repro(s.test.Path), f.ID())
 	if err != nil {
 		return err
 	}
-	return campaign.WriteFile(file, text)
+	return ownfiles.WriteNamed(file, text)
 }
 
 // signature returns what the shrunk plan must show: what the saved finding says, or the

@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -152,7 +153,7 @@ func (f zooFlags) keepPlan(name string, p *scenarios.Plan) (file string, err err
 		return "", err
 	}
 	file = filepath.Join(f.out, name+".json")
-	return file, campaign.WriteFile(file, p.JSON())
+	return file, ownfiles.Replace(file, p.JSON())
 }
 
 // failed keeps the plan of a false alarm: that is a finding about zoobreak.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports/plots"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/scenarios/zoo"
 )
@@ -33,7 +33,7 @@ func saveGraph(file string, height float64, g plots.Graph) error {
 	if err != nil {
 		return err
 	}
-	return campaign.WriteFile(file, picture)
+	return ownfiles.WriteNamed(file, picture)
 }
 
 // byBug has a line for each bug, and on it a point for each strategy that found it in most hunts.

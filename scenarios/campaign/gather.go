@@ -1,9 +1,12 @@
 package campaign
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 )
 
 // Gather copies the findings of the table to out, and from then on knows them there: the shards' directories may go.
@@ -41,10 +44,13 @@ func (f Told) CopyTo(out string) error {
 	if err != nil {
 		return err
 	}
-	tmp := fmt.Sprint(to, ".", os.Getpid(), ".tmp")
+	if err := cmp.Or(MakeOut(out), ownfiles.Check(to)); err != nil {
+		return err
+	}
+	tmp := ownfiles.TempName(to)
 	defer os.RemoveAll(tmp)
 	if err := os.CopyFS(tmp, os.DirFS(from)); err != nil {
-		return fmt.Errorf("%s: %w", from, err)
+		return fmt.Errorf("copying %s to %s: %w", from, to, err)
 	}
 	if taken, free := namesOf(to); len(taken) > 0 {
 		if err := os.Rename(to, free); err != nil {

@@ -15,7 +15,7 @@ func leftBehind(t *testing.T, digest string) campaign.Told {
 	t.Helper()
 	f := campaign.Told{Out: t.TempDir(), Dir: "lock", Digest: digest}
 	require.NoError(t, os.Mkdir(filepath.Join(f.Out, f.Dir), 0o777))
-	require.NoError(t, os.WriteFile(filepath.Join(f.Out, f.Dir, campaign.FindingFile), []byte(`{"version": 1, "digest": "`+digest+`"}`), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(f.Out, f.Dir, campaign.FindingFile), []byte(`{"version": 1, "scenario": "lock", "digest": "`+digest+`"}`), 0o666))
 	return f
 }
 

@@ -191,7 +191,11 @@ func (j *Journal) flush() {
 		return
 	}
 	err := j.write()
-	if j.failed = err != nil; j.failed && j.Failed != nil {
+	if j.failed = err != nil; !j.failed {
+		return
+	}
+	os.Remove(j.dir) // if no page has fitted
+	if j.Failed != nil {
 		j.Failed(err)
 	}
 }
@@ -201,7 +205,10 @@ func (j *Journal) write() error {
 	var packed bytes.Buffer
 	w, _ := gzip.NewWriterLevel(&packed, gzip.BestSpeed)     // which is a level
 	fmt.Fprintf(w, "[%s]", bytes.Join(j.fresh, []byte(","))) // Close has its error
-	if err := errors.Join(w.Close(), MakeOut(j.out), os.MkdirAll(j.dir, 0o777), os.RemoveAll(j.page(j.pages+1))); err != nil {
+	if err := MakeOut(j.out); err != nil { // MkdirAll would make it without its mark
+		return err
+	}
+	if err := errors.Join(w.Close(), os.MkdirAll(j.dir, 0o777), os.RemoveAll(j.page(j.pages+1))); err != nil {
 		return err
 	}
 	if err := j.saveInputs(); err != nil {

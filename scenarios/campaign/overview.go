@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/recovery"
@@ -96,7 +97,7 @@ func SaveOverview(out string, c *reports.Campaign) error {
 	if err := MakeOut(out); err != nil {
 		return err
 	}
-	return WriteFile(filepath.Join(out, reports.CampaignFile), Encode(c))
+	return ownfiles.Replace(filepath.Join(out, reports.CampaignFile), Encode(c))
 }
 
 // OpenOverview reads what SaveOverview has written.

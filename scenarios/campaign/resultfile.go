@@ -12,6 +12,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/host/readset"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/reports"
 )
@@ -55,7 +56,7 @@ func (r *Result) Save(file string) error {
 	if err != nil {
 		return err
 	}
-	return WriteFile(file, b.Bytes())
+	return ownfiles.WriteNamed(file, b.Bytes())
 }
 
 // seenFrom returns the way from one directory to another; none if that is not known.

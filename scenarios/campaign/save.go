@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"hash/crc32"
@@ -131,7 +132,7 @@ func (f *Found) SaveAs(out, name string) error {
 		return err
 	}
 	dir := filepath.Join(out, name)
-	if err := os.MkdirAll(dir, 0o777); err != nil {
+	if err := cmp.Or(ownfiles.Check(dir), os.MkdirAll(dir, 0o777)); err != nil {
 		return err
 	}
 	if err := f.dropAnalysis(dir); err != nil {
@@ -195,27 +196,11 @@ func Encode(v any) []byte {
 	return b.Bytes()
 }
 
-// MakeOut makes an output directory that version control ignores.
-func MakeOut(out string) error {
-	if err := ownfiles.MakeDir(out, ownfiles.Output); err != nil {
-		return err
-	}
-	ignore := filepath.Join(out, ".gitignore")
-	if _, err := os.Stat(ignore); err == nil {
-		return nil
-	}
-	return os.WriteFile(ignore, []byte("*\n"), 0o666)
-}
+// MakeOut makes an output directory that version control ignores. One that exists stays as it is, since it may be the user's.
+func MakeOut(out string) error { return ownfiles.MakeDir(out, ownfiles.Output) }
 
-// WriteFile writes a file whole: a reader sees the old one or the new one.
-func WriteFile(name string, data []byte) error {
-	defer ownfiles.KeepTime(filepath.Dir(name))()
-	tmp := ownfiles.TempName(name) // shards may share a directory
-	if err := os.WriteFile(tmp, data, 0o666); err != nil {
-		return err
-	}
-	return os.Rename(tmp, name)
-}
+// WriteFile writes a file whole: a reader sees the old one or the new one. A failure leaves no other file behind.
+func WriteFile(name string, data []byte) error { return ownfiles.WriteFile(name, data) }
 
 // LoadPlan reads a plan as LoadRepro does, and with it what is known of its finding; record is nil if nothing is.
 func LoadPlan(path string) (p *scenarios.Plan, record *Record, err error) {

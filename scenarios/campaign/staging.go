@@ -2,6 +2,7 @@ package campaign
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"io/fs"
 	"os"
@@ -9,6 +10,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
 	"github.com/zoobreak/zoobreak/reports"
 )
@@ -16,15 +18,21 @@ import (
 // Publish writes the finding's directory under out in one step, so that a reader, or a hunt that is killed, never leaves
 // the plan of one version beside the history of another. Complete adds further files to the directory before that step.
 func (f *Found) Publish(out string, complete func(staged string) error) (dir string, err error) {
-	if err := MakeOut(out); err != nil {
+	dir = filepath.Join(out, f.Name())
+	if err := cmp.Or(MakeOut(out), ownfiles.Check(dir)); err != nil {
 		return "", err
 	}
-	staging, err := os.MkdirTemp(out, ".saving-")
+	saved, err := f.replace(dir, complete)
+	return saved, ownfiles.WriteError(dir, err)
+}
+
+func (f *Found) replace(dir string, complete func(staged string) error) (string, error) {
+	staging, err := os.MkdirTemp(filepath.Dir(dir), ownfiles.Prefix+"-saving-")
 	if err != nil {
 		return "", err
 	}
 	defer os.RemoveAll(staging)
-	dir, staged := filepath.Join(out, f.Name()), filepath.Join(staging, f.Name())
+	staged := filepath.Join(staging, f.Name())
 	if err := f.SaveAs(staging, f.Name()); err != nil {
 		return "", err
 	}

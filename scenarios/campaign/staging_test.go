@@ -31,6 +31,6 @@ func TestAFindingIsReplacedWholeOrNotAtAll(t *testing.T) {
 	require.True(t, second.SavedIn(out))
 	require.NoFileExists(t, filepath.Join(dir, campaign.HistoryFile), "it is of the first plan")
 	require.Equal(t, "mine", read(t, filepath.Join(dir, "notes.txt")))
-	left, _ := filepath.Glob(filepath.Join(out, ".saving-*"))
+	left, _ := filepath.Glob(filepath.Join(out, ".zoobreak-*"))
 	require.Empty(t, left)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/host/abi"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/plots"
@@ -57,7 +58,7 @@ func writePlot(stem string, draw func(plots.Format) ([]byte, error)) error {
 
 // Run writes the plan, the outcome, the reports and the plots of one run, whatever its verdict. Command repeats the run.
 func Run(dir string, s *scenarios.Scenario, o *outcome.Outcome, command string) error {
-	if err := os.MkdirAll(dir, 0o777); err != nil {
+	if err := cmp.Or(ownfiles.Check(dir), os.MkdirAll(dir, 0o777)); err != nil {
 		return err
 	}
 	if err := campaign.WriteFile(filepath.Join(dir, campaign.PlanFile), planToSave(o)); err != nil {

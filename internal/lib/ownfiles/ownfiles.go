@@ -2,6 +2,8 @@ package ownfiles
 
 import (
 	"bytes"
+	"cmp"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -27,11 +29,11 @@ const (
 	Shared Kind = "zoobreak made this directory. Programs under test do not list it while it has only zoobreak's files.\n"
 )
 
-// releasedOut is the default output directory, which earlier releases did not mark.
-const releasedOut = "zoobreak-out"
+// defaultOut is the default output directory, which earlier releases did not mark.
+const defaultOut = "zoobreak-out"
 
-// MakeDir makes a directory of a kind, and its missing parents. One that exists stays as it is. Runs of another hunt may
-// be under way, so each appears together with its mark.
+// MakeDir makes a directory of a kind, and its missing parents. Git ignores one of the kind Output. One that exists stays as it
+// is. Runs of another hunt may be under way, and the disk may be full, so each appears with its mark and .gitignore or not at all.
 func MakeDir(dir string, kind Kind) error {
 	dir = filepath.Clean(dir)
 	if _, err := os.Lstat(dir); !errors.Is(err, fs.ErrNotExist) {
@@ -40,14 +42,28 @@ func MakeDir(dir string, kind Kind) error {
 	if err := MakeDir(filepath.Dir(dir), Shared); err != nil {
 		return err
 	}
-	defer KeepTime(filepath.Dir(dir))()
-	staged := TempName(dir)
-	if os.Mkdir(staged, 0o777) == nil {
-		if os.WriteFile(filepath.Join(staged, Prefix), []byte(kind), 0o666) != nil || os.Rename(staged, dir) != nil {
-			os.RemoveAll(staged)
-		}
+	if filepath.Base(dir) == defaultOut { // tests of JUnit and pytest name only a directory below it
+		kind = Output
 	}
-	return os.MkdirAll(dir, 0o777) // another process was first, or this says why it cannot be made
+	defer KeepTime(filepath.Dir(dir))()
+	err := makeMarked(dir, kind)
+	if info, missing := os.Stat(dir); missing == nil && info.IsDir() { // another process may have been first
+		return nil
+	}
+	return WriteError(dir, err)
+}
+
+func makeMarked(dir string, kind Kind) error {
+	staged := filepath.Join(filepath.Dir(dir), Prefix+"-"+rand.Text()) // parallel tests of one process make the same directory
+	defer os.RemoveAll(staged)
+	err := cmp.Or(os.Mkdir(staged, 0o777), os.WriteFile(filepath.Join(staged, Prefix), []byte(kind), 0o666))
+	if err == nil && kind == Output {
+		err = os.WriteFile(filepath.Join(staged, ".gitignore"), []byte("*\n"), 0o666)
+	}
+	if err != nil {
+		return err
+	}
+	return os.Rename(staged, dir)
 }
 
 // KeepTime returns a function that gives a directory its present time again. Programs see that time, so it must not change
@@ -70,13 +86,17 @@ func TempName(name string) string {
 // Is reports whether zoobreak has written an entry of a directory.
 func Is(dir string, e fs.DirEntry) bool {
 	switch name := e.Name(); {
-	case name == Prefix || strings.HasPrefix(name, Prefix+"-"):
+	case isMarkOrTemporary(name):
 		return true
 	case e.IsDir():
-		return name == releasedOut || isOwnDir(filepath.Join(dir, name))
+		return name == defaultOut || isOwnDir(filepath.Join(dir, name))
 	default:
 		return e.Type().IsRegular() && slices.Contains(extensions, filepath.Ext(name)) && isOwnFile(filepath.Join(dir, name))
 	}
+}
+
+func isMarkOrTemporary(name string) bool {
+	return name == Prefix || strings.HasPrefix(name, Prefix+"-")
 }
 
 // extensions are those of the files that are looked into. Opening all would slow the start of every program.
@@ -98,10 +118,12 @@ var beginnings = []string{`{"type":"campaign",`, `{"repro":`}
 
 func isOwnFile(name string) bool {
 	b := head(name)
-	compact := string(bytes.Join(bytes.Fields(b), nil))
+	compact := withoutSpace(b)
 	return bytes.HasPrefix(b, []byte("<?xml")) && bytes.Contains(b, []byte(strings.TrimSpace(XMLComment))) ||
 		slices.ContainsFunc(beginnings, func(s string) bool { return strings.HasPrefix(compact, s) })
 }
+
+func withoutSpace(b []byte) string { return string(bytes.Join(bytes.Fields(b), nil)) }
 
 // head returns the first bytes of a regular file, or nil.
 func head(name string) []byte {
@@ -113,7 +135,7 @@ func head(name string) []byte {
 		return nil
 	}
 	defer f.Close()
-	b := make([]byte, 128)
+	b := make([]byte, 512)
 	n, _ := f.Read(b)
 	return b[:n]
 }

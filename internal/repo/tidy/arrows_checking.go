@@ -368,6 +368,7 @@ var checkingArrows = []Arrow{
 	{"zootest", to("zootest/internal/testcache"), "tells go test what its workers have read"},
 	{"zootest/internal/testcache", nil, "leaf: it knows only the go command's log of inputs"},
 	{"scenarios/worker", to("internal/host/readset"), "reports no log as an input"},
+	{"internal/cli/reportdir", to("internal/lib/ownfiles"), "replaces only the directory of a run"},
 	{"internal/host/readset", to("internal/lib/ownfiles"), "zoobreak's own output is no edit"},
 	{"scenarios/campaign", to("internal/host/readset"), "journals and shards store what their runs have read"},
 	{"cmd/zoobreak", to("internal/host/readset internal/host/trap/program"), "sums the files and variables of a hunt"},
