@@ -210,11 +210,17 @@ TEXT save<>(SB), NOSPLIT|NOFRAME, $0
 	EACH(SAVE)
 	LEAQ    (Context_flags+8)(R11), SP
 	PUSHFQ
+	MOVQ    $const_AgentCode, CX
+	CMPB    Context_xsave(R11), $0
+	JEQ     legacy
 	MOVL    $-1, AX                      // all state that the processor has
 	MOVL    AX, DX
 	XSAVE64 AgentMemory_Vectors(R11)
-	MOVQ    $const_AgentCode, AX
-	JMP     AX
+	JMP     CX
+
+legacy:
+	FXSAVE64 AgentMemory_Vectors(R11)
+	JMP      CX
 
 // agent stops in gettid, whose first argument is the result of the previous request. If that returns 1, it makes the requested
 // call. If it returns 0, it loads the registers and goes back to the system call instruction at which they were saved.
@@ -236,10 +242,18 @@ next:
 	SYSCALL
 	JMP  next
 
+legacy:
+	FXRSTOR64 AgentMemory_Vectors(R11)
+	JMP       general
+
 leave:
+	CMPB     Context_xsave(R11), $0
+	JEQ      legacy
 	MOVL     $-1, AX
 	MOVL     AX, DX
 	XRSTOR64 AgentMemory_Vectors(R11)
+
+general:
 	LEAQ     Context_flags(R11), SP
 	POPFQ
 	EACH(LOAD)

@@ -82,11 +82,12 @@ type Context struct {
 	flags       uint64
 	number      uint64 // of the call
 	instruction uint64 // the address of the call
+	xsave       bool   // the vector registers are in the format of XSAVE, and not of FXSAVE
 }
 
 // ContextAt returns the part of a context that the code at SaveCode does not fill in.
 func ContextAt(at Stop) Context {
-	return Context{number: uint64(int64(at.Number)), instruction: at.PC - callSize}
+	return Context{number: uint64(int64(at.Number)), instruction: at.PC - callSize, xsave: hasXSAVE}
 }
 
 // Reentry returns the code for Stop.PC that a thread needs to get from the agent back into that call. Here it needs none.

@@ -30,11 +30,24 @@ func (r *Registers) clearStopFlags() {
 	r.Eflags &^= trapFlag | resumeFlag
 }
 
-// Vectors returns what XSAVE stores.
+// hasXSAVE is false on some processors of x86-64-v2, and where a hypervisor hides it. FXSAVE then covers all vector registers,
+// because AVX needs XSAVE.
+var hasXSAVE = processorFeatures()&enabledXSAVE != 0
+
+const enabledXSAVE = 1 << 27 // OSXSAVE
+
+// processorFeatures returns ECX of the first leaf of CPUID.
+func processorFeatures() uint32
+
+// Vectors returns what XSAVE or FXSAVE stores.
 func (t Tracee) Vectors() []byte {
-	const extendedState = 0x202
+	const legacyState, extendedState = 2, 0x202
+	set := uintptr(legacyState)
+	if hasXSAVE {
+		set = extendedState
+	}
 	b := make([]byte, 4*PageSize)
-	t.transfer(getRegisterSet, extendedState, b)
+	t.transfer(getRegisterSet, set, b)
 	return b
 }
 

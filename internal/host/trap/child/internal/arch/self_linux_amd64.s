@@ -20,6 +20,13 @@ TEXT ·Cycles(SB), NOSPLIT, $0-8
 	MOVQ AX, ret+0(FP)
 	RET
 
+// func processorFeatures() uint32
+TEXT ·processorFeatures(SB), NOSPLIT, $0-4
+	MOVL $1, AX
+	CPUID
+	MOVL CX, ret+0(FP)
+	RET
+
 // func SignalHandler() (handler, restorer uintptr)
 TEXT ·SignalHandler(SB), NOSPLIT, $0-16
 	LEAQ onSignal<>(SB), AX
