@@ -101,7 +101,7 @@ func (t *thread) executeFound(e executable, name string, pointers []uint64, args
 		e.Before, pointers = slices.Concat(e.jvm.Args, e.Before[fromBefore:]), pointers[n-fromBefore:]
 	}
 	t.DependOn(t.host.program.Dir, e.Path)
-	t.host.padPath(&e)
+	t.host.padPath(&e, name)
 	if t.Number != syscall.SYS_EXECVE || !e.isReally(name) {
 		if errno, err := t.Redirect(e.Executable, pointers, envp); !t.host.survived(t, err) {
 			return gone
@@ -113,7 +113,7 @@ func (t *thread) executeFound(e executable, name string, pointers []uint64, args
 	if r == again {
 		t.process.setProgram(e, name)
 		t.afterExec(e.runsAsRoot)
-		t.fixAuxiliaryVector()
+		t.fixAuxiliaryVector(name)
 	}
 	return r
 }
@@ -256,8 +256,8 @@ func (h *host) firstCommand() (child.Command, *process, syscall.Errno) {
 	}
 	e, errno := t.findExecutable(at, p.Path, 0)
 	t.addJVMOptions(&e, jvmStart{args: p.Args, env: func() []string { return h.guest.environment(p) }, isCommand: true})
-	h.padPath(&e)
-	c := child.Command{Path: e.Path, Content: e.Content, Args: p.Args, Env: h.guest.environment(h.program), Dir: p.Dir}
+	h.padPath(&e, p.Path)
+	c := child.Command{Path: e.Path, Content: e.Content, NameRoom: e.NameRoom, Args: p.Args, Env: h.guest.environment(h.program), Dir: p.Dir}
 	if e.Before != nil {
 		c.Args = slices.Concat(e.Before, p.Args[1:])
 		t.process.wrapper = wrapper{p.Path, p.Args[1:]}

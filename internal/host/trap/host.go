@@ -188,7 +188,7 @@ func (h *host) launch(launcher *tape.Thread, first *process) {
 	t.wait = wait{deadline: never, attempt: func() result {
 		r := t.execute(first.args)
 		if r == again {
-			t.fixAuxiliaryVector()
+			t.fixAuxiliaryVector(p.Path)
 		} else if r != gone {
 			h.over = true
 			h.guest.cannotStart(fmt.Sprint(p.Path, " cannot be executed: ", syscall.Errno(-r)))

@@ -171,6 +171,8 @@ func (n procName) open(name string) file {
 		return listingOf(name, numerals(ids))
 	case n.rest == "maps": // glibc finds the main thread's stack there
 		return &snapshot{path: name, content: memoryFileInode.ReplaceAll(n.process.host.simulatedMaps(owner.realProcFile(n.rest)), []byte(" 00:00 0 $1"))}
+	case n.rest == "auxv" && !n.process.host.rules.NoAuxiliaryVector:
+		return &snapshot{path: name, content: n.process.auxv}
 	case n.rest == "cmdline" && n.process.hasOurOptions: // scripts look for the arguments that they gave it, as with pgrep -f
 		return nil
 	case complete && (n.rest == "cmdline" || n.rest == "environ"): // they are in its memory, where servers set their titles
@@ -220,6 +222,9 @@ func (t *thread) withProcessEntries(dir string, names []string) []string {
 	case t.host.rules.MinimalProc:
 	case dir == "/proc/self":
 		names = append(names, "cwd", "environ", "exe", "fd", "fdinfo", "maps", "net", "root", "task")
+		if !t.host.rules.NoAuxiliaryVector {
+			names = append(names, "auxv")
+		}
 	case dir == "/proc":
 		names = slices.DeleteFunc(names, func(name string) bool { return name == strconv.Itoa(t.process.id) })
 		if t.host.init != nil {

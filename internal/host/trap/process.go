@@ -31,6 +31,7 @@ type process struct {
 	started        int64    // on the monotonic clock
 	executable     string   // its path
 	command        string   // the name by which it was executed, as ps shows it
+	auxv           []byte   // the auxiliary vector with which its program has started
 	cwd            *fs.File // the working directory; nil: it is dir
 	dir            string   // a special directory
 	umask          int
@@ -68,7 +69,7 @@ func (h *host) newProcess(like *process, real *tape.Thread) *thread {
 		host: h, real: real.Process, id: h.newID(), started: h.now(), group: like.group, session: like.session,
 		args: like.args, executable: like.executable, command: like.command, cwd: like.cwd, dir: like.dir, umask: like.umask,
 		jvm: like.jvm, limits: like.limits, unlisted: like.unlisted, hasOurOptions: like.hasOurOptions, descriptors: maps.Clone(like.descriptors),
-		isUsersGo: like.isUsersGo,
+		isUsersGo: like.isUsersGo, auxv: like.auxv,
 	}
 	for _, d := range p.descriptors {
 		d.references++

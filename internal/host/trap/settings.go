@@ -99,6 +99,7 @@ func (t *thread) exchangeLimit(p *process, resource int, newAt, oldAt uint64) re
 const (
 	readCapability, setTimerSlack, setSubreaper, getSubreaper, getNoNewPrivs = 23, 29, 36, 37, 39
 	setTHPDisable, getTHPDisable, ambientCapability, setVMA, setPtracer      = 41, 42, 47, 0x53564d41, 0x59616d61
+	getAuxv                                                                  = 0x41555856
 )
 
 func (t *thread) prctl() result {
@@ -139,6 +140,10 @@ func (t *thread) prctl() result {
 		return t.readPrivileges()
 	case syscall.PR_GET_DUMPABLE, syscall.PR_GET_KEEPCAPS, getNoNewPrivs:
 		return native
+	case getAuxv:
+		if !t.host.rules.NoAuxiliaryVector {
+			return t.getAuxiliaryVector()
+		}
 	}
 	return t.refuse(fmt.Sprint("prctl option ", t.int(0)), syscall.EINVAL)
 }

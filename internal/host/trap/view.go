@@ -3,15 +3,12 @@
 package trap
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/binary"
 	"path"
 	"slices"
 	"strings"
 	"syscall"
 
-	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/view"
 )
 
@@ -21,65 +18,14 @@ import (
 const paddedLength = 1024
 
 // padPath is for a binary whose real path differs between users. The kernel copies that path to the top of the stack, so its
-// length would move all that is below.
-func (h *host) padPath(e *executable) {
+// length would move all that is below. It also leaves room there for the name by which the binary was called.
+func (h *host) padPath(e *executable, calledAs string) {
+	if !h.rules.NoAuxiliaryVector {
+		e.NameRoom = len(calledAs)
+	}
 	if h.program.View != nil && path.IsAbs(e.Path) && (e.Path != e.name || e.inContainer) {
 		h.noteMapped(e.Path, e.name)
 		e.Path = strings.Repeat("/", max(0, paddedLength-len(e.Path))) + e.Path
-	}
-}
-
-// Types of entries in the auxiliary vector.
-const auxUID, auxEffectiveUID, auxGID, auxEffectiveGID, auxRandom, auxFileName, auxSignalStack = 11, 12, 13, 14, 25, 31, 51
-
-const auxEntrySize = 16
-
-// fixAuxiliaryVector is called when a new program has stopped in its first trapped call.
-func (t *thread) fixAuxiliaryVector() {
-	const maxGap = 15
-	if t.host.rules.RealUserAndPaths {
-		return
-	}
-	replaced := map[uint64]uint32{
-		auxUID: t.uids[realID], auxEffectiveUID: t.uids[effectiveID], auxGID: t.gids[realID], auxEffectiveGID: t.gids[effectiveID],
-		auxSignalStack: abi.MinSignalStack,
-	}
-	real, values := t.shownVector(), map[uint64]uint64{}
-	fixed := slices.Clone(real)
-	for entry := range slices.Chunk(fixed, auxEntrySize) {
-		kind := binary.LittleEndian.Uint64(entry)
-		values[kind] = binary.LittleEndian.Uint64(entry[8:])
-		if value, ok := replaced[kind]; ok {
-			binary.LittleEndian.PutUint64(entry[8:], uint64(value))
-		}
-	}
-	// The vector ends just below the random bytes.
-	stack := make([]byte, len(real)+maxGap)
-	from := values[auxRandom] - uint64(len(stack))
-	t.Read(from, stack)
-	if at := bytes.Index(stack, real); at >= 0 {
-		t.Write(from+uint64(at), fixed)
-	}
-	t.fixFileName(values[auxFileName])
-}
-
-// shownVector returns the auxiliary vector as it is on the stack. The kernel's copy also has the features that are hidden.
-func (t *thread) shownVector() []byte {
-	vector := t.ProcFile("auxv")
-	for entry := range slices.Chunk(vector, auxEntrySize) {
-		kind, value := binary.LittleEndian.Uint64(entry), binary.LittleEndian.Uint64(entry[8:])
-		binary.LittleEndian.PutUint64(entry[8:], abi.ShownFeatures(kind, value))
-	}
-	return vector
-}
-
-// fixFileName replaces the path that the kernel was given, if that is a padded one or one in the cache of images.
-func (t *thread) fixFileName(address uint64) {
-	name, _ := t.String(address)
-	if len(name) == paddedLength || !path.IsAbs(name) && strings.HasSuffix(name, t.process.executable) {
-		simulated := make([]byte, len(name))
-		copy(simulated, t.process.executable)
-		t.Write(address, simulated)
 	}
 }
 

@@ -21,6 +21,7 @@ type Command struct {
 	Content   []byte
 	Args, Env []string
 	Dir       string
+	NameRoom  int // see Executable
 }
 
 // Group is a program and all processes that it has started. They share one real process group, one filter and one clock page.
@@ -78,9 +79,8 @@ func (c *closer) close() {
 }
 
 func (g *Group) start(c Command, policy Policy) (*Thread, error) {
-	if c.Path == "" {
-		c.Path = executablePath
-	}
+	inMemory := c.Path == ""
+	c.Path = pathForKernel(c.Path, c.NameRoom)
 	socket, err := g.spawn(launcherFor(c, policy), c.Dir)
 	if err != nil {
 		return nil, err
@@ -96,7 +96,7 @@ func (g *Group) start(c Command, policy Policy) (*Thread, error) {
 		return nil, err
 	}
 	t := &Thread{Process: p, tid: g.leader}
-	if err = t.await(); err == nil && c.Path == executablePath {
+	if err = t.await(); err == nil && inMemory {
 		err = t.installExecutable(c.Content)
 	}
 	return t, err

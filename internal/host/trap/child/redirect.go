@@ -3,9 +3,12 @@
 package child
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
+	"path"
 	"strconv"
+	"strings"
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/internal/host/trap/child/internal/arch"
@@ -24,16 +27,25 @@ type Executable struct {
 	Path    string // of a real file; empty: it is Content
 	Content []byte
 	Before  []string
+	// NameRoom is the least length of the path that the kernel gets. It copies that to the new stack, for AT_EXECFN, where a
+	// name of this length can then replace it.
+	NameRoom int
+}
+
+// pathForKernel returns an equivalent path that has at least a length. An empty one stands for executablePath.
+func pathForKernel(file string, length int) string {
+	file = cmp.Or(file, executablePath)
+	if len(file) < length && !path.IsAbs(file) {
+		return "./" + strings.Repeat("/", max(0, length-len(file)-len("./"))) + file
+	}
+	return strings.Repeat("/", max(0, length-len(file))) + file
 }
 
 // Redirect replaces the call that the thread is stopped in by one of execve, for Exec. The pointers to the other arguments
 // and the address of the environment are in the thread's memory. If it fails, the thread stays in its own call.
 func (t *Thread) Redirect(e Executable, arguments []uint64, environment uint64) (failed syscall.Errno, err error) {
-	if e.Path == "" {
-		e.Path = executablePath
-	}
 	area := t.Process.group.page[scratchAddress-clockCode:][:scratchSize]
-	text := []byte(e.Path + "\x00")
+	text := []byte(pathForKernel(e.Path, e.NameRoom) + "\x00")
 	var pointers []byte
 	for _, s := range e.Before {
 		pointers = binary.LittleEndian.AppendUint64(pointers, scratchAddress+uint64(len(text)))
@@ -46,7 +58,7 @@ func (t *Thread) Redirect(e Executable, arguments []uint64, environment uint64) 
 	}
 	copy(area, text)
 	copy(area[at:], pointers)
-	if e.Path == executablePath {
+	if e.Path == "" {
 		if err := t.installExecutable(e.Content); err != nil {
 			return 0, err
 		}

@@ -33,7 +33,7 @@ func (s *Session) Start(c child.Command, policy child.Policy) (*Thread, error) {
 	g := &Group{session: s}
 	t := g.newThread(nil)
 	t.DependOn(c.Dir, c.Path)
-	if s.ask("start", sumOf(s, c.Path), s.sumOfBytes(c.Content), s.sumOfStrings(c.Args), s.sumOfStrings(c.Env), sumOf(s, c.Dir)) {
+	if s.ask("start", sumOf(s, c.Path), s.sumOfBytes(c.Content), s.sumOfStrings(c.Args), s.sumOfStrings(c.Env), sumOf(s, c.Dir), uint64(c.NameRoom)) {
 		real, err := child.Start(c, policy)
 		if err != nil {
 			if s.is(recording) { // the tape has no entry for a start that fails

@@ -86,7 +86,7 @@ func (t *Thread) Substitute(c child.Call) (err error) {
 // Redirect is child.Thread.Redirect.
 func (t *Thread) Redirect(e child.Executable, arguments []uint64, environment uint64) (failed syscall.Errno, err error) {
 	s := t.session
-	sums := [...]uint64{sumOf(s, e.Path), s.sumOfBytes(e.Content), s.sumOfStrings(e.Before), s.sumOfBytes(child.Bytes(arguments))}
+	sums := [...]uint64{sumOf(s, e.Path), uint64(e.NameRoom), s.sumOfBytes(e.Content), s.sumOfStrings(e.Before), s.sumOfBytes(child.Bytes(arguments))}
 	if t.runs("redirect", sumOf(s, sums), environment) {
 		failed, err = t.real.Redirect(e, arguments, environment)
 	}

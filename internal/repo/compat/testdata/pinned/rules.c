@@ -127,12 +127,18 @@ static void catch_abort(void) {
 	SYS(rt_sigaction, ABORT, action, 0, 8);
 }
 
+static void auxiliary_vector(void) {
+	enum { GET_AUXV = 0x41555856 };
+	show("prctl has the vector", SYS(prctl, GET_AUXV, words, sizeof words) > 0);
+	show("/proc has the vector", SYS(open, "/proc/self/auxv") >= 0);
+}
+
 #define STEP(name) {#name, name}
 
 static const struct { const char *name; void (*take)(void); } steps[] = {
 	STEP(variables), STEP(clocks), STEP(loading), STEP(files), STEP(memory), STEP(identity), STEP(names), STEP(resolve), STEP(dial),
 	STEP(leak), STEP(crash_child), STEP(assert_badly), STEP(try_io_uring), STEP(survive_refusal), STEP(idle), STEP(fail),
-	STEP(ask_docker), STEP(groups), STEP(catch_abort), {0},
+	STEP(ask_docker), STEP(groups), STEP(catch_abort), STEP(auxiliary_vector), {0},
 };
 
 int main(int argc, char **argv) {
