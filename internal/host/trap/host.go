@@ -82,6 +82,9 @@ type host struct {
 	exit            *Exit // how the program has ended by itself, once it has
 }
 
+// ErrReadOnlyCode is an error of Available that a setting of the machine causes.
+var ErrReadOnlyCode = child.ErrReadOnlyCode
+
 // Available says why programs cannot run as real processes here, or returns nil.
 var Available = sync.OnceValue(func() error {
 	t, err := child.Start(child.Command{Path: "/proc/self/exe", Dir: "/"}, child.Policy{Native: policyFor(&engine.Rules{}).Native})

@@ -10,6 +10,9 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 )
 
+// ErrReadOnlyCode does not occur here.
+var ErrReadOnlyCode = errors.New("code cannot be changed")
+
 // Available says why programs cannot run as real processes here.
 func Available() error {
 	return errors.New("programs run as real processes on linux/amd64 and linux/arm64 only, and this is " + runtime.GOOS + "/" + runtime.GOARCH +

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"runtime"
 	"syscall"
 	"unsafe"
 
@@ -37,6 +38,10 @@ func askKernel() (missing string, err error) {
 }
 
 func firstMissing(pid int, report childReport) string {
+	const seize = 0x4206
+	runtime.LockOSThread() // a tracer is a thread
+	defer runtime.UnlockOSThread()
+	_, _, attaching := syscall.Syscall(syscall.SYS_PTRACE, seize, uintptr(pid), 0)
 	for _, need := range []struct {
 		what string
 		err  error
@@ -44,7 +49,7 @@ func firstMissing(pid int, report childReport) string {
 		{"seccomp user notification with killable waits (Linux 5.19)", asError(report.Seccomp)},
 		{"process_vm_readv", readMemory(pid, report.ReadOnly)},
 		{"writes to /proc/PID/mem", writeMemory(pid, report.ReadOnly)},
-		{"personality or ptrace", fixAddresses(pid, report)},
+		{"personality or ptrace", fixAddresses(report, attaching)},
 		{"executable memory files", createExecutable()},
 		{"pages of 4 KiB", checkPages()},
 	} {
@@ -68,7 +73,8 @@ func readMemory(pid int, address uintptr) error {
 	return asError(errno)
 }
 
-// writeMemory returns errors without the path, so that all packages skip for the same reason.
+// writeMemory needs the caller to be the tracer of the process on some kernels. Its errors lack the path, so that all
+// packages skip for the same reason.
 func writeMemory(pid int, address uintptr) error {
 	fd, err := syscall.Open(fmt.Sprintf("/proc/%d/mem", pid), syscall.O_RDWR|syscall.O_CLOEXEC, 0)
 	if err != nil {
@@ -79,15 +85,13 @@ func writeMemory(pid int, address uintptr) error {
 	return err
 }
 
-// fixAddresses tries ptrace where address randomization cannot be turned off, as under Docker's default profile, and where
+// fixAddresses requires ptrace where address randomization cannot be turned off, as under Docker's default profile, and where
 // every program needs it.
-func fixAddresses(pid int, report childReport) error {
+func fixAddresses(report childReport, attaching syscall.Errno) error {
 	if report.Personality == 0 && !abi.StartsUnderPtrace {
 		return nil
 	}
-	const seize = 0x4206
-	_, _, errno := syscall.Syscall(syscall.SYS_PTRACE, seize, uintptr(pid), 0)
-	return asError(errno)
+	return asError(attaching)
 }
 
 func checkPages() error {

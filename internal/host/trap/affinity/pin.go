@@ -4,6 +4,7 @@ package affinity
 
 import (
 	"os"
+	"runtime"
 	"strconv"
 	"strings"
 	"syscall"
@@ -69,13 +70,34 @@ func (p *Pin) decide(used, elapsed time.Duration) {
 }
 
 func (p *Pin) stay() {
-	var cpu uint32
-	_, _, errno := syscall.RawSyscall(abi.SysGetcpu, uintptr(unsafe.Pointer(&cpu)), 0, 0)
-	if allowed, ok := maskOf(0); ok && errno == 0 {
-		var here mask
-		here[cpu/64] = 1 << (cpu % 64)
+	if here, allowed, ok := whereabouts(); ok {
 		here.applyToFamily("self")
 		p.allowed = &allowed
+	}
+}
+
+// whereabouts returns the processor on which this thread runs, and those on which it may.
+func whereabouts() (here, allowed mask, ok bool) {
+	var cpu uint32
+	_, _, errno := syscall.RawSyscall(abi.SysGetcpu, uintptr(unsafe.Pointer(&cpu)), 0, 0)
+	if allowed, ok = maskOf(0); !ok || errno != 0 {
+		return here, allowed, false
+	}
+	here[cpu/64] = 1 << (cpu % 64)
+	return here, allowed, true
+}
+
+// StayHere keeps the caller, and the threads that it starts, on its present processor until it calls release.
+func StayHere() (release func()) {
+	runtime.LockOSThread()
+	here, allowed, ok := whereabouts()
+	if !ok || here == allowed {
+		return runtime.UnlockOSThread
+	}
+	here.applyTo(0)
+	return func() {
+		allowed.applyTo(0)
+		runtime.UnlockOSThread()
 	}
 }
 

@@ -109,7 +109,7 @@ func (p *probe) expect(result uint64, err error) error {
 
 // run writes a function over the previous one, and calls it.
 func (p *probe) run(function []byte) error {
-	if err := (original{SpareCode, function}).apply(p.Process); err != nil {
+	if err := p.Process.write(edit{SpareCode, function}); err != nil {
 		return err
 	}
 	return p.Return(SpareCode)

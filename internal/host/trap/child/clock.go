@@ -74,6 +74,7 @@ func (t *Thread) redirectVDSO(base uint64) error {
 	if err != nil {
 		return fmt.Errorf("reading the vDSO: %w", err)
 	}
+	var jumps []edit
 	for i, symbol := range arch.VDSOFunctions {
 		offset, exists := offsets[symbol]
 		if !exists {
@@ -84,11 +85,9 @@ func (t *Thread) redirectVDSO(base uint64) error {
 		if jump == nil {
 			return fmt.Errorf("the vDSO is at %#x, out of reach of the clock page", base)
 		}
-		if _, err := t.Process.patch(base+offset, jump); err != nil {
-			return err
-		}
+		jumps = append(jumps, edit{base + offset, jump})
 	}
-	return nil
+	return t.Process.write(jumps...)
 }
 
 // vdso has the offsets of the symbols of the vDSO, which are the same in all processes.

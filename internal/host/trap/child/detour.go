@@ -4,7 +4,6 @@ package child
 
 import (
 	"errors"
-	"fmt"
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/internal/host/abi"
@@ -14,51 +13,14 @@ import (
 // hasReturned is the Call.Number of a thread that is stopped where its call of clone, vfork or execve returns.
 const hasReturned = -1
 
-// original is code that a patch has replaced.
-type original struct {
-	address uint64
-	code    []byte
-}
-
-// patch writes code into the process, also where that is not writable.
-func (p *Process) patch(address uint64, code []byte) (original, error) {
-	undo := original{address, make([]byte, len(code))}
-	if len(code) == 0 {
-		return undo, nil
-	}
-	if err := p.openMemory(); err != nil {
-		return undo, err
-	}
-	if _, err := syscall.Pread(p.mem, undo.code, int64(address)); err != nil {
-		return undo, fmt.Errorf("reading the program's code: %w", err)
-	}
-	return undo, original{address, code}.apply(p)
-}
-
-func (p *Process) openMemory() (err error) {
-	if p.mem < 0 {
-		if p.mem, err = syscall.Open(fmt.Sprintf("/proc/%d/mem", p.pid), syscall.O_RDWR|syscall.O_CLOEXEC, 0); err != nil {
-			return fmt.Errorf("opening /proc/PID/mem of a child process: %w", err)
-		}
-	}
-	return nil
-}
-
-func (o original) apply(p *Process) error {
-	if len(o.code) == 0 {
-		return nil
-	}
-	if err := p.openMemory(); err != nil {
-		return err
-	}
-	if _, err := syscall.Pwrite(p.mem, o.code, int64(o.address)); err != nil {
-		return fmt.Errorf("writing to /proc/PID/mem of a child process: %w", err)
-	}
-	return nil
-}
-
 // detour arranges that whoever returns from the thread's call stops again at once. No other thread may run until it is undone.
-func (t *Thread) detour() (original, error) { return t.Process.patch(t.pc, arch.Report(t.stop())) }
+func (t *Thread) detour() (edit, error) {
+	undo, err := t.Process.patch(t.pc, arch.Report(t.stop()))
+	if errors.Is(err, syscall.EIO) { // the address is mapped, so the kernel has refused
+		err = ErrReadOnlyCode
+	}
+	return undo, err
+}
 
 // reported returns the result of a detoured call, and whether the thread is stopped to report one.
 func (t *Thread) reported(call arch.Stop) (result int32, ok bool) {
@@ -94,7 +56,7 @@ func (t *Thread) Clone(flags uint64) (born *Thread, failed syscall.Errno, err er
 		}
 		t.stopAt(n)
 		if result, _ := t.reported(call); result < 0 {
-			return nil, syscall.Errno(-result), undo.apply(t.Process)
+			return nil, syscall.Errno(-result), t.Process.write(undo)
 		}
 		awaitsCaller = false
 	}
@@ -105,19 +67,19 @@ func (t *Thread) Clone(flags uint64) (born *Thread, failed syscall.Errno, err er
 		}
 	}
 	if flags&syscall.CLONE_VM == 0 {
-		err = undo.apply(born.Process)
+		err = born.Process.write(undo)
 	}
 	t.inVfork = flags&syscall.CLONE_VFORK != 0
-	return born, 0, errors.Join(err, undo.apply(t.Process))
+	return born, 0, errors.Join(err, t.Process.write(undo))
 }
 
 // detourClone is detour for a call of clone. For a sibling it first moves the thread to a call that has one more flag.
-func (t *Thread) detourClone(flags uint64) (original, error) {
+func (t *Thread) detourClone(flags uint64) (edit, error) {
 	if g := t.Process.group; g.policy.Siblings && flags&syscall.CLONE_THREAD == 0 {
 		l := g.Clock.CloneSibling(t.stop(), flags|syscall.CLONE_PARENT)
 		t.fork = g.Clock.Fork()
 		if err := t.lead(l); err != nil {
-			return original{}, err
+			return edit{}, err
 		}
 	}
 	return t.detour()
@@ -132,7 +94,7 @@ func (t *Thread) leadFrom(address uint64, l arch.Lead) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(t.proceed(l.Answer), undo.apply(t.Process))
+	return errors.Join(t.proceed(l.Answer), t.Process.write(undo))
 }
 
 // proceed is Return into the code of a lead. A parked thread stays parked.
@@ -158,7 +120,7 @@ func (t *Thread) Vfork(step func() (released bool)) error {
 		t.inVfork, err = false, t.await()
 		t.Number = hasReturned
 	}
-	return errors.Join(err, undo.apply(t.Process))
+	return errors.Join(err, t.Process.write(undo))
 }
 
 // Exec lets the thread make its call of execve. If that fails, the thread is stopped where the call returns. Otherwise it is
@@ -179,7 +141,7 @@ func (t *Thread) Exec(random [16]byte, sharer *Process) (failed syscall.Errno, e
 	}
 	t.stopAt(n)
 	if result, ok := t.reported(call); ok {
-		return syscall.Errno(-result), undo.apply(p)
+		return syscall.Errno(-result), p.write(undo)
 	}
 	syscall.Close(p.mem) // it shows the old address space
 	p.mem = -1
@@ -189,7 +151,7 @@ func (t *Thread) Exec(random [16]byte, sharer *Process) (failed syscall.Errno, e
 		copy(p.group.page[at:], undo.code)
 	}
 	if sharer != nil {
-		err = undo.apply(sharer)
+		err = sharer.write(undo)
 	}
 	return 0, errors.Join(err, t.prepare(random))
 }
@@ -214,7 +176,7 @@ func (t *Thread) CheckAccess() error {
 	if err != nil {
 		return err
 	}
-	if err := undo.apply(t.Process); err != nil || !tracesExec() {
+	if err := t.Process.write(undo); err != nil || !tracesExec() {
 		return err
 	}
 	return t.respondToExec()

@@ -6,6 +6,7 @@
 //   - The launcher (launch.go) is a tiny static executable, made in memory, that installs the filter and executes the program.
 //   - A detour (detour.go) is code that is written after a system call instruction for a moment. It stops a thread again when
 //     the real call has returned, which is how a new thread is held from its first instruction and how process ids are replaced.
+//   - A patch (patch.go) writes such code. Where the kernel lets only a tracer do so, a short-lived thread is that tracer.
 //   - The clock page (clock.go) is memory shared with the program. The functions of the vDSO are redirected to read it, and so
 //     are the processor's counter and random numbers (processor.go). It also has code that a thread is led through (interject.go).
 //   - A tracer (tracer.go) is attached with ptrace within one call of this package, never longer: to park a thread that spins

@@ -28,7 +28,7 @@ func (t *Thread) interject(c Call) (result int64, err error) {
 	if errors.Is(err, ErrDied) {
 		return 0, err
 	}
-	return clock.Interjected(), errors.Join(err, undo.apply(t.Process))
+	return clock.Interjected(), errors.Join(err, t.Process.write(undo))
 }
 
 // runs reports whether the thread is stopped in a function of the clock page.
@@ -45,5 +45,5 @@ func (t *Thread) MapCode(address, size uint64) bool {
 
 // WriteCode is Write for instructions, also where those are not writable. Write would leave a stale instruction cache.
 func (t *Thread) WriteCode(address uint64, code []byte) bool {
-	return original{address, code}.apply(t.Process) == nil
+	return t.Process.write(edit{address, code}) == nil
 }

@@ -92,14 +92,11 @@ type caller struct {
 
 // beginCalls blocks the thread's signals, and maps an instruction that stays where it is while the program moves.
 func (r *tracer) beginCalls(regs arch.Registers) (*caller, error) {
-	p := r.thread.Process
 	c, all := &caller{tracer: r, regs: regs}, ^SignalSet(0)
 	r.request(ptraceGetSignalMask, 8, unsafe.Pointer(&c.mask))
 	r.request(ptraceSetSignalMask, 8, unsafe.Pointer(&all))
-	syscall.Close(p.mem) // it shows the old address space
-	p.mem = -1
 	pc, sp := regs.Position()
-	undo, err := p.patch(pc, arch.CallInstruction)
+	first, err := r.swapCode(pc, arch.CallInstruction)
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +104,18 @@ func (r *tracer) beginCalls(regs arch.Registers) (*caller, error) {
 	c.call(syscall.SYS_MMAP, callCode, pageSize, syscall.PROT_READ|syscall.PROT_EXEC, anonymous, ^uint64(0))
 	c.call(syscall.SYS_MMAP, callData, pageSize, syscall.PROT_READ|syscall.PROT_WRITE, anonymous, ^uint64(0))
 	c.regs.MoveTo(callCode, sp)
-	return c, cmp.Or(c.err, undo.apply(p), original{callCode, arch.CallInstruction}.apply(p))
+	_, restoring := r.swapCode(pc, first)
+	_, writing := r.swapCode(callCode, arch.CallInstruction)
+	return c, cmp.Or(c.err, restoring, writing)
+}
+
+// swapCode is Process.patch for a thread that this tracer has stopped, to which no other can attach.
+func (r *tracer) swapCode(address uint64, code []byte) (old []byte, err error) {
+	old = make([]byte, len(code))
+	if _, err = syscall.PtracePeekText(r.thread.tid, uintptr(address), old); err == nil {
+		_, err = syscall.PtracePokeText(r.thread.tid, uintptr(address), code)
+	}
+	return old, err
 }
 
 func (c *caller) call(number int32, args ...uint64) {

@@ -91,13 +91,10 @@ func (t *Thread) Exit(cleared uint64, other *Thread) {
 		if word, ok := Load[int32](other, cleared); !ok || word == 0 {
 			return
 		}
-		if tries < 4 {
-			syscall.RawSyscall(syscall.SYS_SCHED_YIELD, 0, 0, 0)
-		} else if syscall.Tgkill(t.Process.pid, t.tid, 0) != nil {
+		if syscall.Tgkill(t.Process.pid, t.tid, 0) != nil {
 			return
-		} else {
-			syscall.Nanosleep(&syscall.Timespec{Nsec: 10_000}, nil)
 		}
+		letOthersRun(tries)
 	}
 }
 

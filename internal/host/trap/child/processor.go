@@ -3,7 +3,6 @@
 package child
 
 import (
-	"cmp"
 	"fmt"
 	"os"
 	"path"
@@ -115,8 +114,9 @@ func (t *Thread) rewrite(plan *rewrite.Plan, bias uint64) error {
 		t.Process.group.noteUnsimulated(Instruction{rewrite.Names, "a file with no free addresses near it"})
 		return err
 	}
+	var edits []edit
 	for _, e := range plan.Code(bias, area, rewrite.Functions{Ticks: arch.TicksCode, Random: arch.RandomCode, Poll: arch.PollCode}) {
-		err = cmp.Or(err, original{e.Address, e.Code}.apply(t.Process))
+		edits = append(edits, edit{e.Address, e.Code})
 	}
-	return err
+	return t.Process.write(edits...)
 }

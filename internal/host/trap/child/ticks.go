@@ -16,19 +16,13 @@ import (
 // Before 1.22, Go seeds the order of maps and of select from the processor's time stamp counter, which no filter can trap.
 // Distributions ship such programs for years, so their runtime is patched to read zero.
 
-// edit is code for an address, which counts from the entry point.
-type edit struct {
-	offset uint64
-	code   []byte
-}
-
 // fileID identifies the content of an executable.
 type fileID struct {
 	device, inode uint64
 	changed       syscall.Timespec
 }
 
-var tickEdits sync.Map // []edit by fileID
+var tickEdits sync.Map // []edit by fileID, with addresses that count from the entry point
 
 // silenceTicks patches the thread's program, if it is an old Go program. Entry is where that has been loaded.
 func (t *Thread) silenceTicks(entry uint64) error {
@@ -42,7 +36,7 @@ func (t *Thread) silenceTicks(entry uint64) error {
 		edits, _ = tickEdits.LoadOrStore(id, findTickReads(t.Proc("exe")))
 	}
 	for _, e := range edits.([]edit) {
-		if _, err := t.Process.patch(entry+e.offset, e.code); err != nil {
+		if err := t.Process.write(edit{entry + e.address, e.code}); err != nil {
 			return err
 		}
 	}
