@@ -11,6 +11,8 @@ type Warning struct {
 	Message string `json:"message"`          // one sentence, about the first occurrence
 	Remedy  string `json:"remedy,omitempty"` // what the user can do, in the imperative
 	Rule    string `json:"rule,omitempty"`   // of OptionalRuleBroken, whose Subject is the signature
+	// Aliases is set if masking a secret changes the subject. Patterns match it with or without the mask.
+	Aliases recorded.Aliases `json:"aliases,omitempty"`
 	// Level, if set, is the least level of the setting strict that fails on this warning. Otherwise its kind decides that.
 	Level recorded.StrictLevel `json:"level,omitempty"`
 }

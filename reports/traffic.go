@@ -44,7 +44,7 @@ func (f Finding) trafficGaps() (gaps []string) {
 			pcapng.File, c.Packets[0].Sent, c.Packets[len(c.Packets)-1].Sent, count(c.Omitted, "packet")))
 	}
 	if slices.ContainsFunc(c.Hosts, func(h capture.Host) bool { return h.Secret }) {
-		gaps = append(gaps, "no payload is kept of a role that gets a value from your environment or an env file (write NAME=VALUE if it is no secret)")
+		gaps = append(gaps, "no payload is kept of a role that gets a secret from your environment or an env file")
 	}
 	return gaps
 }

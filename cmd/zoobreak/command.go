@@ -18,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/container/store"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -287,13 +288,24 @@ func (d *described) readBeside(servers string, program []byte, r settings.Reques
 	return nil
 }
 
-// withPrograms completes a command that repeats a plan of the scenario, with its settings and its programs.
+// withPrograms completes a command that repeats a plan of the scenario, with its settings and its programs. It is only printed.
 func withPrograms(c cmdline.Command, s *scenarios.Scenario) cmdline.Command {
 	c = c.With(flagsOf(s)...)
 	if d, ok := source(s); ok && d.runsPrograms() {
-		return c.With(d.named...)
+		return c.With(withoutSecrets(d.named, private.Of(s).Secrets(s).Mask())...)
 	}
 	return c
+}
+
+// withoutSecrets masks a program's arguments. A variable with a secret keeps only its name, so a replay takes it from the shell.
+func withoutSecrets(arguments []string, m *secret.Mask) []string {
+	masked := m.Words(arguments)
+	for i := 1; i < len(masked) && masked[i-1] != "--"; i++ {
+		if masked[i-1] == "--env" && masked[i] != arguments[i] {
+			masked[i], _, _ = strings.Cut(arguments[i], "=")
+		}
+	}
+	return masked
 }
 
 // needsProgram says that a saved plan cannot be run without its programs, if that is so.
@@ -319,8 +331,8 @@ func changedPrograms(s *scenarios.Scenario, r *campaign.Record) (notes []string)
 			notes = append(notes, "the finding had no role "+now.Role)
 			continue
 		}
-		if then := r.Commands[i]; !slices.Equal(then.Args, now.Args) {
-			notes = append(notes, fmt.Sprintf("the command of %s differs: the finding ran %s", now.Role, strings.Join(then.Args, " ")))
+		if then := private.Of(s).Secrets(s).Cautious().Words(r.Commands[i].Args); !slices.Equal(then, now.Args) {
+			notes = append(notes, fmt.Sprintf("the command of %s differs: the finding ran %s", now.Role, strings.Join(then, " ")))
 			continue
 		}
 		for _, file := range r.Commands[i].Files {

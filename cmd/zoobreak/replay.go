@@ -87,6 +87,9 @@ func openSaved(c *cobra.Command, path string, workers int) (s saved, err error) 
 		err = s.openTest(c, path, workers, err)
 		return s, err
 	}
+	if r := s.record; r != nil {
+		r.Finding.Signature = private.Of(s.scenario).MaskSignature(s.scenario, r.Finding.Signature)
+	}
 	for _, note := range changedPrograms(s.scenario, s.record) {
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s\n", note)
 	}

@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -56,4 +57,40 @@ func TestASecretIsMaskedAfterAnotherRoleHasLearnedIt(t *testing.T) {
 		assert.NotContains(t, path+string(content), "secret-value", path)
 		return err
 	}))
+}
+
+func TestMaskingChangesNoMatch(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	dir, zoobreak := programsIn(t, map[string]string{"s.yaml": `roles:
+  - {name: app, env: {PASSWORD: example}, command: 'echo "zoobreak: fail example-rows-kept for $PASSWORD"; sleep 99'}
+faults: {max: 0}
+`})
+	hunt := func(code int, flags ...string) string {
+		r := zoobreak(append([]string{"hunt", "s.yaml", "--seeds=1..1", "--workers=1", "--shrink=0", "--no-neighbors"}, flags...)...)
+		require.Equal(t, code, r.code, r.out+r.err)
+		return r.out + r.err
+	}
+	assert.Contains(t, hunt(1), "example-rows-kept for *******")
+	finding := filepath.Join(dir, "finding")
+	require.NoError(t, os.Rename(onlyFinding(t, dir), finding))
+	hunt(1, "--accept=process-fail: example-rows-kept for another")
+	for _, stored := range []string{"example-rows-kept for example", "example-rows-kept for *******", "*******-rows-kept for *******"} {
+		r := zoobreak("hunt", "s.yaml", "--seeds=1..1", "--workers=1", "--accept=process-fail: "+stored)
+		assert.NotEqual(t, 1, r.code, r.out+r.err)
+		assert.Contains(t, r.out+r.err, "accepted", stored)
+	}
+
+	replays := func(why string) {
+		r := zoobreak("replay", finding, "--", "s.yaml")
+		assert.Equal(t, 1, r.code, why)
+		assert.NotContains(t, r.out+r.err, "not reproduced", why)
+		assert.NotContains(t, r.out+r.err, "for example", why)
+	}
+	replays("as it was saved")
+	record := strings.ReplaceAll(contentOf(t, finding, "finding.json"), "*******", "example")
+	require.NoError(t, os.WriteFile(filepath.Join(finding, "finding.json"), []byte(record), 0o666))
+	replays("as a release saved it that did not mask")
 }

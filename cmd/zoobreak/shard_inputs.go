@@ -47,7 +47,7 @@ func portableDefinition(d described) []byte {
 	for _, command := range roleCommands(d.Scenario) {
 		for _, c := range command.Containers {
 			text = fmt.Appendln(text, c.Ports, c.Health, c.Retries, c.Repeats, c.MaxRetries)
-			if !c.Secret {
+			if len(c.Secrets) == 0 {
 				text = fmt.Appendln(text, c.Args, c.Env, c.Files)
 			}
 		}

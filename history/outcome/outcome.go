@@ -90,6 +90,8 @@ type Finding struct {
 	Quote     string `json:"quote"`   // the guarantee that is broken, in a sentence
 	// Formerly is the signature that an earlier release gave this finding, if that differs. Stored plans and patterns match either.
 	Formerly string `json:"formerly,omitempty"`
+	// Aliases is set if masking a secret changes the signature. Stored plans and patterns match it with or without the mask.
+	Aliases recorded.Aliases `json:"aliases,omitempty"`
 	// Headline, if set, names the anomaly better than the title of the rule does: "3 acknowledged writes are lost".
 	Headline string `json:"headline,omitempty"`
 	// Detail has the lines that another tool wrote about it, such as an assertion's diff or the race detector's stacks.
@@ -327,7 +329,7 @@ func (o *Outcome) Find(signature string) (finer Finding, found bool) {
 		if f.Signature == signature {
 			return f, true
 		}
-		if !found && (inFamily(f.Signature, signature) || f.Formerly != "" && inFamily(f.Formerly, signature)) {
+		if !found && (inFamily(f.Signature, signature) || f.Formerly != "" && inFamily(f.Formerly, signature) || f.Aliases.InFamily(signature)) {
 			finer, found = f, true
 		}
 	}

@@ -183,7 +183,6 @@ type Rules struct {
 	EarlyExitsAreBugs    bool // a server that exits at its start because a dependency is down has crashed like any other
 	SignaturesKeepHexIDs bool // signatures keep the letters of hexadecimal ids
 	KnownLossUnnamed     bool // the signature of two holders does not say that one knew of its lost session
-	SecretsInSignatures  bool // signatures are made of messages in which secrets are not masked
 
 	// The settings of ZooKeeper's servers.
 	ShortSessions   bool // servers grant at most 10 s, unless they run beside a user's, and their knob can only lower that

@@ -158,7 +158,6 @@ func For(engine int) Rules {
 		EarlyExitsAreBugs:    until(6),
 		SignaturesKeepHexIDs: until(5),
 		KnownLossUnnamed:     until(9),
-		SecretsInSignatures:  until(7),
 
 		ShortSessions:   until(10),
 		IgnoredSettings: until(10),

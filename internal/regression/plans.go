@@ -46,6 +46,7 @@ func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when
 		p.Says = err.Error()
 		return p
 	}
+	p.Repro.Signature = private.Of(p.Found.Scenario).MaskSignature(p.Found.Scenario, p.Repro.Signature)
 	if p.Repro.Signature == "" && t.ExactUnsigned {
 		when = min(when, neighbors.IfSaved)
 	}

@@ -50,7 +50,16 @@ func (p Pattern) Selects(f outcome.Finding) bool {
 	if f.Warning != "" && (warned(f.Signature) || warned(strings.TrimPrefix(f.Signature, f.Rule+": "))) {
 		return true // what accepts a warning also accepts the finding that a strict test makes of it
 	}
-	return matches(f.Signature) || f.Formerly != "" && matches(f.Formerly)
+	return matches(f.Signature) || f.Formerly != "" && matches(f.Formerly) || p.selectsAlias(f)
+}
+
+// selectsAlias is Selects for the other forms of a masked signature.
+func (p Pattern) selectsAlias(f outcome.Finding) bool {
+	rest, class := p.split()
+	if subject, ok := strings.CutPrefix(string(p), string(f.Warning)+": "); ok && f.Warning != "" {
+		return f.Aliases.InFamily(subject) || f.Aliases.InFamily(f.Rule+": "+subject)
+	}
+	return f.Aliases.Match(string(p), f.Rule) || class == f.Class && f.Aliases.Match(rest, f.Rule)
 }
 
 // propertyPanic is the rule of a property that panics or throws.
@@ -62,7 +71,7 @@ func (p Pattern) Decides(f outcome.Finding) bool { return p.Selects(f) || f.Rule
 
 // Accepts reports whether any of the patterns selects a finding, or the one from which it follows.
 func Accepts(patterns []string, f outcome.Finding) bool {
-	cause := outcome.Finding{Rule: f.Follows.Rule, Signature: f.Follows.Signature, Class: outcome.Class(f.Follows.Class)}
+	cause := outcome.Finding{Rule: f.Follows.Rule, Signature: f.Follows.Signature, Aliases: f.Follows.Aliases, Class: outcome.Class(f.Follows.Class)}
 	return selected(patterns, f) || cause.Rule != "" && selected(patterns, cause)
 }
 

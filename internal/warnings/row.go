@@ -66,11 +66,12 @@ func Signature(w history.Warning) string {
 // Accepts reports whether a pattern names a warning: by its kind, by its signature, or as it would name the finding or the
 // defect that the warning stands for.
 func Accepts(pattern string, w history.Warning) bool {
+	subject, sameKind := strings.CutPrefix(pattern, string(w.Kind)+": ")
 	switch {
-	case outcome.Matches(pattern, string(w.Kind), Signature(w)):
+	case outcome.Matches(pattern, string(w.Kind), Signature(w)), sameKind && w.Aliases.InFamily(subject):
 		return true
 	case w.Rule != "":
-		return outcome.Matches(pattern, w.Rule, w.Subject)
+		return outcome.Matches(pattern, w.Rule, w.Subject) || w.Aliases.Match(pattern, w.Rule)
 	}
 	return (w.Kind == LibraryDefect || w.Kind == SlowFailover) && w.Subject != "" && pattern == w.Subject
 }

@@ -35,7 +35,7 @@ func AcceptedAs(accept []string, rule, signature string) (which string, ok bool)
 }
 
 func (f Sight) finding() outcome.Finding {
-	return outcome.Finding{Checker: f.Checker, Rule: f.Rule, Signature: f.Signature, Formerly: f.Formerly, Class: f.Class, Follows: f.Follows, Warning: f.Warning, Defect: f.Defect}
+	return outcome.Finding{Checker: f.Checker, Rule: f.Rule, Signature: f.Signature, Formerly: f.Formerly, Aliases: f.Aliases, Class: f.Class, Follows: f.Follows, Warning: f.Warning, Defect: f.Defect}
 }
 
 func (f Sight) acceptedBy(patterns []string) bool { return verdict.Accepts(patterns, f.finding()) }

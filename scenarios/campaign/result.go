@@ -166,6 +166,7 @@ type Sight struct {
 	Class     outcome.Class       `json:"class"`
 	Follows   recorded.Origin     `json:"follows,omitzero"`
 	Formerly  string              `json:"formerly,omitempty"`
+	Aliases   recorded.Aliases    `json:"aliases,omitempty"`
 	Warning   history.WarningKind `json:"warning,omitempty"`
 	Defect    string              `json:"defect,omitempty"`
 }
@@ -296,7 +297,7 @@ func recordOf(j job, a trial.Answer) Run {
 }
 
 func sightOf(f outcome.Finding) Sight {
-	return Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows, f.Formerly, f.Warning, f.Defect}
+	return Sight{f.Signature, f.Checker, f.Rule, f.Class, f.Follows, f.Formerly, f.Aliases, f.Warning, f.Defect}
 }
 
 // recordOfSeed counts the findings of the further runs like those of the run that stands for the seed.

@@ -127,13 +127,12 @@ func (f *File) toolsIn(name string, images opened, dir string) (tools container.
 // addVariables takes those of a role. A name alone stands for its value on this machine, which may be a secret.
 func addVariables(c *container.Spec, env []string) {
 	c.Env = slices.Clone(c.Env)
-	c.Secrets = slices.Concat(c.Secrets, secret.FromEnvironment(env))
 	for _, entry := range env {
 		if strings.Contains(entry, "=") {
 			c.Env = append(c.Env, entry)
 		} else if value, isSet := os.LookupEnv(entry); isSet {
 			c.Env = append(c.Env, entry+"="+value)
-			c.Secret = true
+			c.Secrets = slices.Concat(c.Secrets, secret.FromEnvironment([]string{entry}))
 		}
 	}
 }

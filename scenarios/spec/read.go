@@ -144,7 +144,7 @@ func read(text []byte, dir string, byDefault defaultName, added additions) (*sce
 		f.warnings = append(f.warnings, jsonplace.At(text, w.path, w.err))
 	}
 	if len(f.Roles) > 0 {
-		s.System.Warnings = f.warnings
+		s.System.Warnings, s.System.Written = f.warnings, writtenValues(text)
 	}
 	if err := private.Of(s).Apply(s, asked); err != nil {
 		return nil, nil, err

@@ -19,6 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/traceback"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -157,11 +158,16 @@ func lost(q Request, c *child) *outcome.Outcome {
 	if where != "" {
 		where = ", in " + where
 	}
+	unmasked := "worker-" + what + ": " + scenarios.Shape(why)
+	why = secret.NewSet(secret.FromProcess(), nil).Mask().Text(why)
 	f := outcome.Finding{
 		Checker: "worker", Rule: "worker-" + what, Class: outcome.Bug,
 		Signature: "worker-" + what + ": " + scenarios.Shape(why),
 		Message:   "the process that ran this plan " + what + ": " + why + where,
 		Quote:     "A program under test neither crashes nor hangs its process.",
+	}
+	if f.Signature != unmasked {
+		f.Aliases = f.Aliases.With(f.Signature, unmasked)
 	}
 	if what == "crashed" {
 		_, f.Stack = traceback.Parse(c.stderr.String())

@@ -5,6 +5,8 @@ type Origin struct {
 	Rule      string `json:"rule"`
 	Signature string `json:"signature"`
 	Class     string `json:"class"` // an outcome.Class; that package imports this one
+
+	Aliases Aliases `json:"aliases,omitempty"`
 }
 
 // UsedRole is a role of servers that other roles of the test use.

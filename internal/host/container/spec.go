@@ -22,9 +22,7 @@ type Spec struct {
 	Args          []string
 	Env           []string // NAME=VALUE; the last of a name counts
 	WorkDir, User string
-	// Secret says that it has a value from the user's environment, so findings keep neither its arguments nor its payloads.
-	Secret bool
-	// Secrets are those values, which are masked wherever they appear.
+	// Secrets are the values that it gets from outside the scenario's files. Package secret decides which are masked.
 	Secrets []secret.Value
 
 	Dirs  []string          // exist, also where the image lacks them
@@ -169,9 +167,15 @@ func (s *Spec) ForCommands() *Spec {
 	return &other
 }
 
+// HasSecret reports whether it gets a secret from outside the scenario's files, so that findings keep neither its arguments nor
+// its payloads. The container may be nil.
+func (s *Spec) HasSecret() bool {
+	return s != nil && slices.ContainsFunc(s.Secrets, secret.Value.IsOutsideSecret)
+}
+
 // Shown returns as much of a command in the container as a finding may have. The container may be nil.
 func (s *Spec) Shown(args []string) []string {
-	if s == nil || !s.Secret || len(args) < 2 {
+	if !s.HasSecret() || len(args) < 2 {
 		return args
 	}
 	return []string{args[0], "..."}

@@ -19,6 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap/budget"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 )
 
 // Config describes a guest and its machine.
@@ -47,6 +48,8 @@ type Config struct {
 	Jobs bool
 	// Secret says that the program may know a secret of the user, so the arguments of its commands are not shown.
 	Secret bool
+	// Mask is applied to the trace of system calls.
+	Mask *secret.Mask
 	// Budget is shared by the guests of a run; nil: there are no limits.
 	Budget *budget.Budget
 	// Operator, if set, starts and ends the program, and takes its answers.

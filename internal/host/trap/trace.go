@@ -34,7 +34,7 @@ func (h *host) trace(t *thread, r result) {
 	}
 	for i := 0; i < 2 && t.row().has(takesPath); i++ {
 		if s, ok := t.String(t.Args[i]); ok {
-			call += " " + strconv.Quote(s)
+			call += " " + strconv.Quote(h.guest.config.Mask.Text(s))
 			break
 		}
 	}

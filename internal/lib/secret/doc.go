@@ -1,12 +1,15 @@
-// Package secret masks the values that a run gets from its user's environment, so that a finding can be passed on.
+// Package secret masks passwords, so that a finding can be passed on. Every front end uses this one rule.
 //
-// Each byte of a value becomes an asterisk. Lengths and offsets stay, so packets and binary files can still be parsed.
+// A [Set] has the secrets that are known before a run, and the suspects: values of variables that become secrets if a program
+// sends them. Logins in the traffic and in the quoted source join it after the run. Each byte of a secret becomes an
+// asterisk. Lengths and offsets stay, so packets and binary files can still be parsed.
 //
 // Owns: which values count as secrets, the encodings in which they are recognized, and their replacement.
 //
-// Does not own: where the values come from (scenarios/internal/runner, internal/host/container/compose).
+// Does not own: where the values come from (scenarios/internal/runner, internal/host/container/compose), or how a masked
+// signature is matched (internal/histories/recorded).
 //
-// May import: nothing of this module. It is outside the pure zone, because it asks whether a value names a real file.
+// May import: nothing of this module. It is outside the pure zone, because it reads the environment and looks for real files.
 //
-// Start reading at: NewMask.
+// Start reading at: NewSet.
 package secret

@@ -1,44 +1,51 @@
 package secret
 
 import (
+	"bytes"
+	"maps"
+	"os"
+	"regexp"
 	"slices"
 	"strings"
 )
 
 // Mask replaces secrets. A nil Mask has none. No method changes its argument.
 type Mask struct {
-	forms  map[string][]string // by their first minLength bytes
-	begins [256][256]bool      // their first two bytes, which rule out most positions without a lookup
-	public string
+	forms  map[string][]form // by their first minLength bytes
+	begins [256][4]uint64    // a bit for their first two bytes, which rules out most positions without a lookup
+	public []string
+	// masksWords also masks a word inside a longer name, and the first words of a secret.
+	masksWords bool
 }
 
-// NewMask returns nil if none of the values is a secret. Public are names that reports must show, such as those of roles:
-// a value that is part of one cannot be hidden.
-func NewMask(values []Value, public []string) *Mask {
-	var m *Mask
-	names := strings.Join(public, "\x00")
-	for _, v := range values {
-		for _, part := range v.parts() {
-			if !part.isSecret() || strings.Contains(names, part.Text) {
-				continue
+// form is a secret in one encoding.
+type form struct{ text, secret string }
+
+// newMask returns nil if there are no secrets.
+func newMask(secrets, public []string) *Mask { return (*Mask)(nil).with(secrets, public) }
+
+// with returns a mask that has more secrets.
+func (m *Mask) with(secrets, public []string) *Mask {
+	if secrets = maskable(secrets); len(secrets) == 0 {
+		return m
+	}
+	more := &Mask{forms: map[string][]form{}, public: public}
+	if m != nil {
+		more.forms, more.begins = maps.Clone(m.forms), m.begins
+	}
+	for _, secret := range secrets {
+		for _, text := range encodings(secret) {
+			if head, f := text[:minLength], (form{text, secret}); !slices.Contains(more.forms[head], f) {
+				more.forms[head] = append(slices.Clip(more.forms[head]), f)
+				more.begins[text[0]][text[1]/64] |= 1 << (text[1] % 64)
 			}
-			if m == nil {
-				m = &Mask{forms: map[string][]string{}, public: names}
-			}
-			m.add(part.Text)
 		}
 	}
-	return m
+	return more
 }
 
-func (m *Mask) add(text string) {
-	for _, form := range encodings(text) {
-		if head := form[:minLength]; !slices.Contains(m.forms[head], form) {
-			m.forms[head] = append(m.forms[head], form)
-			m.begins[form[0]][form[1]] = true
-		}
-	}
-}
+// IsMasked reports whether a text may have been masked.
+func IsMasked(text string) bool { return strings.Contains(text, strings.Repeat("*", minLength)) }
 
 // Text returns a text without secrets.
 func (m *Mask) Text(s string) string {
@@ -46,6 +53,19 @@ func (m *Mask) Text(s string) string {
 		return string(masked)
 	}
 	return s
+}
+
+// Words returns the words of a command without secrets. The path of a real file stays, because the command needs it.
+func (m *Mask) Words(command []string) []string {
+	command = slices.Clone(command)
+	for i, word := range command {
+		if masked := m.Text(word); masked != word {
+			if _, err := os.Stat(word); err != nil {
+				command[i] = masked
+			}
+		}
+	}
+	return command
 }
 
 // Bytes returns data without secrets.
@@ -58,35 +78,71 @@ func (m *Mask) Bytes(b []byte) []byte {
 
 // replace returns a masked copy, or nil if there is nothing to mask. It searches the original, so secrets may overlap.
 func (m *Mask) replace(b []byte) (masked []byte) {
-	for at := 0; m != nil && at+minLength <= len(b); at++ {
-		if !m.begins[b[at]][b[at+1]] {
-			continue
-		}
-		n := m.match(b[at:])
-		if n > 0 && masked == nil {
+	m.search(b, func(at, n int, _ form) {
+		if masked == nil {
 			masked = slices.Clone(b)
 		}
 		for i := range n {
 			masked[at+i] = '*'
 		}
-	}
+	})
 	return masked
 }
 
-// minPrefix is how much of the start of a secret is recognized in the middle of a text. Messages are often truncated.
-const minPrefix = 12
-
-// match returns the length of the secret with which b begins, or 0.
-func (m *Mask) match(b []byte) (longest int) {
-	for _, form := range m.forms[string(b[:minLength])] {
-		n := minLength
-		for n < len(form) && n < len(b) && form[n] == b[n] {
-			n++
+// find returns the secrets of which b has the whole.
+func (m *Mask) find(b []byte) (all []string) {
+	m.search(b, func(_, n int, f form) {
+		if n == len(f.text) && !slices.Contains(all, f.secret) {
+			all = append(all, f.secret)
 		}
-		isTruncated := n >= minPrefix || n == len(b)
-		if n == len(form) || isTruncated && !strings.Contains(m.public, form[:n]) {
-			longest = max(longest, n)
+	})
+	return all
+}
+
+// search calls found for each place at which b has a secret, or its first n bytes.
+func (m *Mask) search(b []byte, found func(at, n int, f form)) {
+	for at := 0; m != nil && at+minLength <= len(b); at++ {
+		if m.begins[b[at]][b[at+1]/64]&(1<<(b[at+1]%64)) == 0 {
+			continue
+		}
+		for _, f := range m.forms[string(b[at:at+minLength])] {
+			n := minLength
+			for n < len(f.text) && at+n < len(b) && f.text[n] == b[at+n] {
+				n++
+			}
+			if (n == len(f.text) || m.isTruncated(b[at:], n)) && !m.isInName(b, at, n) {
+				found(at, n, f)
+			}
 		}
 	}
-	return longest
+}
+
+// minPrefix is how much of the start of a secret is recognized without a sign that the rest was cut off.
+const minPrefix = 12
+
+var (
+	words = regexp.MustCompile(`^[A-Za-z]?[a-z ./:_-]*$`)
+	// joinedBefore and joinedAfter match the two bytes that join a word to another, as in "example-rows" or "my_example".
+	joinedBefore, joinedAfter = regexp.MustCompile(`^[A-Za-z][_-]$`), regexp.MustCompile(`^[._-][A-Za-z]$`)
+)
+
+// isTruncated reports whether the first n bytes of b, with which a secret begins, are that secret and not mere words of it.
+func (m *Mask) isTruncated(b []byte, n int) bool {
+	if m.masksWords && (n >= minPrefix || n == len(b)) {
+		return true
+	}
+	hasEllipsis := bytes.HasPrefix(b[n:], []byte("...")) || bytes.HasPrefix(b[n:], []byte("…"))
+	return hasEllipsis || (n >= minPrefix || n == len(b)) && !words.Match(b[:n])
+}
+
+// isInName reports whether n bytes of b are part of a name. Asterisks there would spoil the name, and give the secret away.
+func (m *Mask) isInName(b []byte, at, n int) bool {
+	text := b[at : at+n]
+	for _, name := range m.public {
+		if i := strings.Index(name, string(text)); 0 <= i && i <= at && bytes.HasPrefix(b[at-i:], []byte(name)) {
+			return true
+		}
+	}
+	isJoined := joinedBefore.Match(b[max(0, at-2):at]) || joinedAfter.Match(b[at+n:min(len(b), at+n+2)])
+	return isJoined && !m.masksWords && plainWord.Match(text)
 }

@@ -11,13 +11,14 @@ import (
 )
 
 func maskOf(name, text string) *Mask {
-	return NewMask([]Value{{Name: name, Text: text}}, []string{"postgres"})
+	return NewSet([]Value{{Name: name, Text: text}}, []string{"postgres"}).Cautious()
 }
 
 func TestWhatIsMasked(t *testing.T) {
 	for _, c := range []struct{ name, value, text, want string }{
 		{"X", "tulip-42", "a tulip-42tulip-42.", "a ****************."},
 		{"DB_PASSWORD", "tulips", "tulips", "******"},
+		{"PASSWORD", "postgres", "postgres1", "postgres1"},
 		{"X", "ab1ab1ab", "ab1ab1ab1ab", "***********"},
 		{"X", `a"b <c>`, `{"p":"a\"b \u003cc\u003e"}`, `{"p":"******************"}`},
 		{"X", "a/b c&d", "?p=a%2Fb+c%26d&q=a%2Fb%20c%26d", "?p=***********&q=*************"},
@@ -33,7 +34,7 @@ func TestWhatIsMasked(t *testing.T) {
 
 func TestSettingsAreNoSecrets(t *testing.T) {
 	for name, value := range map[string]string{
-		"AUTH": "true", "W": "majority", "TIMEOUT": "600000", "PATH": t.TempDir() + ":/none", "PASSWORD": "postgres",
+		"AUTH": "true", "TIMEOUT": "600000", "PATH": t.TempDir() + ":/none",
 	} {
 		m := maskOf(name, value)
 		assert.Nil(t, m, name)
@@ -61,10 +62,11 @@ func TestWithoutCopiesWhatItMasks(t *testing.T) {
 		Data    []byte
 		Details rawJSON
 		Next    *record
+		Calls   map[int]string
 		count   int
 	}
 	with := func(s string, details rawJSON) record {
-		return record{Details: "1", Next: &record{Rule: "731942", Lines: []string{"a", s}, Data: []byte(s), Details: details, count: 1}}
+		return record{Details: "1", Next: &record{Rule: "731942", Lines: []string{"a", s}, Data: []byte(s), Details: details, Calls: map[int]string{1: s, 2: "b"}, count: 1}}
 	}
 	original := with("731942", "[731942]")
 	masked := Without(maskOf("KEY", "731942"), original, "Rule")

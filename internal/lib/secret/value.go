@@ -1,30 +1,100 @@
 package secret
 
 import (
-	"encoding/base64"
-	"encoding/hex"
-	"encoding/json"
 	"net/url"
 	"os"
 	"regexp"
-	"strconv"
+	"slices"
 	"strings"
 )
 
-// Value is one that a program gets from outside the files of its scenario.
+// Value is a text that a program gets.
 type Value struct {
-	Name string // of its variable
-	Text string
-	// Declared says that the user has called it a secret, whatever its name.
-	Declared bool
+	Name   string // of its variable or field; it may be empty
+	Text   string
+	Source Source
 }
 
-// FromEnvironment returns the values of those entries that are a name alone, and not NAME=VALUE.
+// Source says how a program gets a Value.
+type Source uint8
+
+// The sources.
+const (
+	Passed    Source = iota // the user has passed the variable on from the environment or an env file
+	Inherited               // the program gets it together with all other variables
+	Written                 // it is in the scenario or on the command line
+	Declared                // the user has called it a secret, whatever its name
+)
+
+// javaProperties is the variable in which the Java library passes on system properties: names and values as escaped words.
+const javaProperties = "ZOOBREAK_JAVA_PROPERTIES"
+
+// FromEnvironment returns the values of a role's variables. An entry is NAME=VALUE, or the name of a variable of this process.
 func FromEnvironment(entries []string) (all []Value) {
-	for _, name := range entries {
-		if text := os.Getenv(name); text != "" {
-			all = append(all, Value{Name: name, Text: text})
+	for _, entry := range entries {
+		name, text, isWritten := strings.Cut(entry, "=")
+		switch {
+		case isWritten:
+			all = append(all, Value{name, text, Written})
+		case name == javaProperties:
+			all = append(all, fromJavaProperties(os.Getenv(name))...)
+		case os.Getenv(name) != "":
+			all = append(all, Value{name, os.Getenv(name), Passed})
 		}
+	}
+	return all
+}
+
+func fromJavaProperties(line string) (all []Value) {
+	for pair := range slices.Chunk(strings.Fields(line), 2) {
+		text, _ := url.PathUnescape(pair[len(pair)-1]) // only the word for an empty text is malformed
+		all = append(all, Value{pair[0], text, Inherited})
+	}
+	return all
+}
+
+// FromProcess returns the variables and arguments of this process, all of which a Go test's programs can read.
+func FromProcess() []Value {
+	all := []Value{FromCommand(os.Args)}
+	for _, entry := range os.Environ() {
+		name, text, _ := strings.Cut(entry, "=")
+		all = append(all, Value{name, text, Inherited})
+	}
+	return all
+}
+
+// FromCommand returns the words of a command as one value, because an option and its password may be two words.
+func FromCommand(words []string) Value {
+	line := slices.Clone(words)
+	for i, word := range line {
+		if i > 0 && strings.HasPrefix(words[i-1], "--") && strings.Contains(word, " ") && !strings.Contains(word, "'") {
+			line[i] = "'" + word + "'"
+		}
+	}
+	return Value{Text: strings.Join(line, " "), Source: Written}
+}
+
+// FromJSON returns the values in a decoded document, each with the name of its field.
+func FromJSON(name string, document any) (all []Value) {
+	switch v := document.(type) {
+	case map[string]any:
+		for field, member := range v {
+			all = append(all, FromJSON(field, member)...)
+		}
+	case []any:
+		var words []string
+		for _, element := range v {
+			if word, isWord := element.(string); isWord {
+				words = append(words, word)
+			} else {
+				all = append(all, FromJSON("", element)...)
+			}
+		}
+		all = append(all, FromCommand(words))
+	case string:
+		all = append(all, Value{name, v, Written})
+	case interface{ String() string }: // a json.Number
+		all = append(all, Value{name, v.String(), Written})
 	}
 	return all
 }
@@ -33,63 +103,67 @@ func FromEnvironment(entries []string) (all []Value) {
 const minLength = 6
 
 var (
-	secretName = regexp.MustCompile(`(?i)pass|pw|secret|token|key|cred|auth|salt|cookie|private`)
-	// setting matches values such as "majority", "600000" and "127.0.0.1".
-	setting = regexp.MustCompile(`^([A-Za-z][a-z]{1,10}|[A-Z]{1,11}|[\d.:]{1,11})$`)
+	// secretName is for values from outside the scenario. It is wider than passwordName, because keeping a value out of the
+	// file is itself a sign of a secret. The parts of a name that match harmlessName do not count.
+	secretName   = regexp.MustCompile(`(?i)pass|pw|secret|token|key|cred|auth|salt|cookie|private|login`)
+	harmlessName = regexp.MustCompile(`(?i)^(old)?pwd$|^goprivate$|authors?(_|$)|keyboard|keyspace|monkey|bypass|passive`)
+	passwordName = regexp.MustCompile(`(?i)` + passwordWord + `$`)
+
+	number    = regexp.MustCompile(`^[\d.:]{1,11}$`)
+	plainWord = regexp.MustCompile(`^([A-Za-z][a-z]{1,10}|[A-Z]{1,11})$`)
 	// firstPath matches the start of a search path or of a command.
 	firstPath = regexp.MustCompile(`^/[^\s:]+`)
-	// assignment matches a field of a connection string, a query or a JSON object.
-	assignment = regexp.MustCompile(`([\w.-]+)"?[ \t]*[=:][ \t]*["']?([^\s"'&;,?]+)`)
 )
 
-// isSecret is false for what is most likely a setting.
-func (v Value) isSecret() bool {
-	if len(v.Text) < minLength {
-		return false
-	}
-	if _, err := os.Stat(firstPath.FindString(v.Text)); err == nil {
-		return false
-	}
-	return v.Declared || secretName.MatchString(v.Name) || !setting.MatchString(v.Text)
+// IsOutsideSecret reports whether the user has kept the value out of the scenario, and it is a secret even if it is never sent.
+func (v Value) IsOutsideSecret() bool {
+	return (v.Source == Passed || v.Source == Declared) && (v.isNamedSecret() || len(loginsInText(v.Text)) > 0)
 }
 
-// parts returns the value, and what programs commonly take out of such a value and use alone.
-func (v Value) parts() []Value {
-	v.Text = strings.TrimSpace(v.Text)
-	all := []Value{v}
-	if u, err := url.Parse(v.Text); err == nil {
-		password, _ := u.User.Password()
-		all = append(all, Value{Text: password, Declared: true})
+func (v Value) isNamedSecret() bool {
+	if v.Source == Written {
+		return passwordName.MatchString(v.Name) && isLiteral(v.Text)
 	}
-	for _, field := range assignment.FindAllStringSubmatch(v.Text, -1) {
-		if secretName.MatchString(field[1]) {
-			all = append(all, Value{Text: field[2], Declared: true})
+	return v.Source == Declared || secretName.MatchString(harmlessName.ReplaceAllString(v.Name, ""))
+}
+
+// classify returns the secrets in the value, and the value itself if it becomes one by being sent.
+func (v Value) classify() (secrets, suspects []string) {
+	text := strings.TrimSpace(v.Text)
+	secrets = loginsInText(text)
+	switch {
+	case len(text) < minLength:
+	case v.isNamedSecret():
+		if !namesFile(text) {
+			secrets = slices.Concat(secrets, withLines(text), credentialIn(text))
+		}
+	case v.Source == Written, number.MatchString(text):
+	case v.Source == Inherited: // a program that sends the word in USER, or a path, has most likely not taken it from there
+		if !plainWord.MatchString(text) && text[0] != '/' {
+			suspects = withLines(text)
+		}
+	case !namesFile(text):
+		suspects = withLines(text)
+	}
+	return secrets, suspects
+}
+
+func namesFile(text string) bool {
+	path := firstPath.FindString(text)
+	if path == "" {
+		return false
+	}
+	_, err := os.Stat(path)
+	return err == nil
+}
+
+// withLines adds the lines of a text, because output is recorded line by line. It leaves out those that are a single word.
+func withLines(text string) []string {
+	all := []string{text}
+	for line := range strings.Lines(text) {
+		if line = strings.TrimSpace(line); !plainWord.MatchString(line) && !number.MatchString(line) {
+			all = append(all, line)
 		}
 	}
-	for line := range strings.Lines(v.Text) { // output is recorded line by line
-		all = append(all, Value{Text: strings.TrimSpace(line)})
-	}
 	return all
-}
-
-// encodings returns the forms in which a text is recognized. Some may be equal.
-func encodings(text string) []string {
-	inJSON, _ := json.Marshal(text) // a string always can be
-	unquoted := func(s string) string { return s[1 : len(s)-1] }
-	inHex, inQuery := hex.EncodeToString([]byte(text)), url.QueryEscape(text)
-	all := []string{
-		text, unquoted(string(inJSON)), unquoted(strconv.Quote(text)), unquoted(strconv.QuoteToASCII(text)),
-		inQuery, strings.ReplaceAll(inQuery, "+", "%20"), url.PathEscape(text), inHex, strings.ToUpper(inHex),
-	}
-	for offset := range 3 {
-		all = append(all, inBase64(base64.RawStdEncoding, text, offset), inBase64(base64.RawURLEncoding, text, offset))
-	}
-	return all
-}
-
-// inBase64 returns the characters that depend on the text alone when it follows so many other bytes, as in "user:password".
-func inBase64(e *base64.Encoding, text string, offset int) string {
-	encoded := e.EncodeToString(append(make([]byte, offset), text...))
-	firstBit, endBit := 8*offset, 8*(offset+len(text))
-	return encoded[(firstBit+5)/6 : endBit/6]
 }

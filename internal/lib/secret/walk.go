@@ -6,8 +6,9 @@ import (
 	"slices"
 )
 
-// Without returns v without secrets in any string or []byte that its exported fields, slices and pointers lead to. So a field
-// that is added to a record later cannot leak. It leaves out maps, and the fields whose names are in except.
+// Without returns v without secrets in any string or []byte that its exported fields, slices, maps and pointers lead to. So a
+// field that is added to a record later cannot leak. It leaves out the keys of maps, enumerations, and the fields whose names
+// are in except.
 //
 // V must have no cycle. It is not changed, and shares with the result whatever has no secret.
 func Without[T any](m *Mask, v T, except ...string) T {
@@ -36,6 +37,8 @@ func (w walker) value(v reflect.Value) (masked reflect.Value, changed bool) {
 		if b := w.mask.replace(v.Bytes()); b != nil {
 			return reflect.ValueOf(b).Convert(v.Type()), true
 		}
+	case reflect.Map:
+		return w.members(v)
 	case reflect.Pointer:
 		if target, changed := w.value(v.Elem()); changed {
 			return copyOf(target).Addr(), true
@@ -49,8 +52,12 @@ func (w walker) text(v reflect.Value) (masked reflect.Value, changed bool) {
 	if b == nil {
 		return v, false
 	}
+	isJSON := v.Type().Implements(reflect.TypeFor[json.Marshaler]())
+	if name := v.Type().Name(); name != "string" && name != "Path" && !isJSON { // an enumeration
+		return v, false
+	}
 	// A type that holds JSON must still encode if the secret was a number in it, or all of it.
-	if v.Type().Implements(reflect.TypeFor[json.Marshaler]()) && !json.Valid(b) {
+	if isJSON && !json.Valid(b) {
 		b, _ = json.Marshal(string(b)) // a string always can be
 	}
 	return reflect.ValueOf(string(b)).Convert(v.Type()), true
@@ -85,6 +92,24 @@ func (w walker) elements(v reflect.Value) (masked reflect.Value, changed bool) {
 		v.Index(i).Set(element)
 	}
 	return v, changed
+}
+
+func (w walker) members(v reflect.Value) (masked reflect.Value, changed bool) {
+	masked = v
+	for key, member := range v.Seq2() {
+		member, differs := w.value(member)
+		if !differs {
+			continue
+		}
+		if !changed {
+			masked, changed = reflect.MakeMap(v.Type()), true
+			for key, member := range v.Seq2() {
+				masked.SetMapIndex(key, member)
+			}
+		}
+		masked.SetMapIndex(key, member)
+	}
+	return masked, changed
 }
 
 func copyOf(v reflect.Value) reflect.Value {

@@ -129,7 +129,14 @@ func (p pin) run(t *testing.T, dir string, plan *scenarios.Plan) *outcome.Outcom
 
 // replay returns as much of a run's result as the pin records.
 func (p pin) replay(t *testing.T, dir string, plan *scenarios.Plan) result {
-	r := resultOf(p.run(t, dir, plan))
+	out := p.run(t, dir, plan)
+	r := resultOf(out)
+	for _, stored := range p.Signatures { // one that has a password must still match, although a run now masks it
+		if f, found := out.Find(stored); found && f.Aliases.InFamily(stored) && slices.Contains(r.Signatures, f.Signature) {
+			r.Signatures[slices.Index(r.Signatures, f.Signature)] = stored
+		}
+	}
+	slices.Sort(r.Signatures)
 	if p.Verdict == "" {
 		r.Verdict, r.Warnings = "", nil
 	}

@@ -7,6 +7,8 @@
 // Half of the new programs run at level 2 of strict, where their work can also fall silent. A silence that only some runs can
 // show happens in every run of a longer hunt.
 //
+// The same front ends run tests with planted passwords, none of which may reach the output.
+//
 // Owns: the puppets for Go, in one process or in several, the command, pytest and JUnit, their scripts, and the laws that their verdicts must keep.
 //
 // Does not own: any verdict. It sees only what a user does: the exit code and the output.

@@ -146,11 +146,6 @@ const debianJars = `junit4 hamcrest zookeeper zookeeper-jute slf4j-api slf4j-nop
 	junit-platform-console junit-platform-reporting`
 
 func prepareJUnit(t *testing.T, project string, programs []program) func(program) []string {
-	var jars []string
-	for name := range strings.FieldsSeq(debianJars) {
-		jars = append(jars, "/usr/share/java/"+name+".jar")
-	}
-	need(t, "a JDK, junit5 and libzookeeper-java", "sh", "-c", "command -v javac && ls "+strings.Join(jars, " "))
 	var source []byte
 	for _, p := range programs {
 		base := "Object"
@@ -159,6 +154,17 @@ func prepareJUnit(t *testing.T, project string, programs []program) func(program
 		}
 		source = fmt.Appendf(source, javaTest, p.number, base, p.Clients, strings.Join(p.flags(), `", "`))
 	}
+	junit := compileJava(t, project, source, "testdata/Puppet.java")
+	return func(p program) []string { return junit(fmt.Sprint("Test", p.number), "-Dzoobreak.seeds="+p.seeds()) }
+}
+
+// compileJava compiles some tests with the library, and returns the command that runs one of their classes.
+func compileJava(t *testing.T, project string, source []byte, others ...string) func(class string, options ...string) []string {
+	var jars []string
+	for name := range strings.FieldsSeq(debianJars) {
+		jars = append(jars, "/usr/share/java/"+name+".jar")
+	}
+	need(t, "a JDK, junit5 and libzookeeper-java", "sh", "-c", "command -v javac && ls "+strings.Join(jars, " "))
 	tests, classes := filepath.Join(project, "Tests.java"), filepath.Join(project, "classes")
 	require.NoError(t, os.WriteFile(tests, source, 0o666))
 	library, err := filepath.Glob(filepath.Join(*libraries, "java/src/main/java/zoobreak/*.java"))
@@ -168,11 +174,11 @@ func prepareJUnit(t *testing.T, project string, programs []program) func(program
 	require.NoError(t, os.WriteFile(withoutTestNG, []byte("package zoobreak; class TestNgRun { static void run(Object test) {} }"), 0o666))
 	library = append(slices.DeleteFunc(library, func(file string) bool { return strings.HasPrefix(filepath.Base(file), "TestNg") }), withoutTestNG)
 	classPath := strings.Join(append(jars, classes), ":")
-	run(t, append([]string{"javac", "-J-XX:TieredStopAtLevel=1", "-cp", classPath, "-d", classes, tests, "testdata/Puppet.java"}, library...)...)
+	run(t, slices.Concat([]string{"javac", "-J-XX:TieredStopAtLevel=1", "-cp", classPath, "-d", classes, tests}, others, library)...)
 	run(t, "cp", "-r", filepath.Join(*libraries, "java/src/main/resources/META-INF"), classes)
-	return func(p program) []string {
-		return offline("java", "-XX:TieredStopAtLevel=1", "-cp", classPath, "-Dzoobreak.workers=1", "-Dzoobreak.seeds="+p.seeds(),
-			"org.junit.platform.console.ConsoleLauncher", "--disable-banner", "--details=none", "--fail-if-no-tests", "-c", fmt.Sprint("Test", p.number))
+	return func(class string, options ...string) []string {
+		return slices.Concat(offline("java", "-XX:TieredStopAtLevel=1", "-cp", classPath, "-Dzoobreak.workers=1"), options,
+			[]string{"org.junit.platform.console.ConsoleLauncher", "--disable-banner", "--details=none", "--fail-if-no-tests", "-c", class})
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/host/container"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 )
 
@@ -57,6 +58,8 @@ type System struct {
 	Packages []string
 	// TimeLimit, if set, replaces the time that a client has to finish after the faults.
 	TimeLimit time.Duration
+	// Written has all texts of the file, any of which may contain a password.
+	Written []secret.Value
 	// Warnings are the likely mistakes in the file.
 	Warnings []error
 	// FixedDuration is the file's duration under the rule FixedDefaultDuration.

@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"net/netip"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -20,15 +20,29 @@ import (
 // maxCapture bounds the traffic that a finding keeps, in bytes.
 const maxCapture = 16 << 20
 
-// beginCapture has the packets recorded if the run may become a finding of real processes, or its verdict depends on them.
+// beginCapture has the packets of guests recorded, which show their logins. They are also evidence if the run may become a finding
+// of real processes, or its verdict depends on them.
 func (d *Deployment) beginCapture() {
+	recorder := &capture.Recorder{}
+	if d.scenario.Secrets != nil {
+		d.sent = recorder
+		d.sim.Net.Capture(recorder)
+	}
 	if d.plan.Servers == 0 { // the pings of a test to its embedded server would fill the timeline
 		return
 	}
 	if (d.options.History || d.readsReplies()) && d.scenario.Kinds.HasRealProcesses() {
-		d.packets = &capture.Recorder{}
-		d.sim.Net.Capture(d.packets)
+		d.packets = recorder
+		d.sim.Net.Capture(recorder)
 	}
+}
+
+// Sent returns the payloads of the run: each datagram, and each direction of a connection as a whole.
+func (d *Deployment) Sent() [][]byte {
+	if d.sent == nil {
+		return nil
+	}
+	return d.sent.View(nil).Streams()
 }
 
 // readsReplies reports whether the replies to commands and loads have a part in the verdict.
@@ -43,14 +57,14 @@ func (d *Deployment) readsReplies() bool {
 }
 
 // Traffic returns the value of history.Log.Traffic.
-func (d *Deployment) Traffic(log *history.Log, findings []outcome.Finding) []byte {
+func (d *Deployment) Traffic(log *history.Log, findings []outcome.Finding, m *secret.Mask) []byte {
 	if d.packets == nil {
 		return nil
 	}
 	c := d.packets.Capture(d.capturedHosts())
 	c.HideSecrets()
-	if d.options.Secrets != nil {
-		c.Mask(d.options.Secrets.Bytes)
+	if m != nil {
+		c.Mask(m.Bytes)
 	}
 	c.Cut(maxCapture, lastEvidence(log, findings))
 	return pcapng.Encode(c)
@@ -75,15 +89,9 @@ func (d *Deployment) capturedHosts() []capture.Host {
 	return all
 }
 
-// mayKnowSecrets reports whether the role's program gets the value of one of the user's environment variables.
+// mayKnowSecrets reports whether the role's program gets a secret that the user has kept out of the scenario.
 func mayKnowSecrets(r resolved.Role, p *program.Program) bool {
-	if p.Container != nil && p.Container.Secret {
-		return true
-	}
-	return r.Command != nil && slices.ContainsFunc(p.Env, func(variable string) bool {
-		name, value, _ := strings.Cut(variable, "=")
-		return value != "" && slices.Contains(r.Command.Env, name)
-	})
+	return p.Container.HasSecret() || r.Command != nil && slices.ContainsFunc(secret.FromEnvironment(r.Command.Env), secret.Value.IsOutsideSecret)
 }
 
 // hostNames returns the value of history.End.HostNames. The clients of ZooKeeper alone keep their letters.

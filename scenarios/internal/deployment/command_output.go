@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
@@ -41,11 +42,11 @@ func (d *Deployment) transcribe(name, host string, role resolved.Role) func(stri
 	}
 }
 
-// Hosts returns the hosts of real processes.
-func (d *Deployment) Hosts() (all []trap.Host) {
+// Hosts returns the hosts of real processes, with the mask for what is saved of them.
+func (d *Deployment) Hosts(m *secret.Mask) (all []trap.Host) {
 	for i, g := range d.guests {
 		t := d.transcripts[i]
-		all = append(all, trap.Host{Guest: g, Name: t.name, HostName: t.host, Role: d.roles[i], Output: t.text, Secrets: d.options.Secrets})
+		all = append(all, trap.Host{Guest: g, Name: t.name, HostName: t.host, Role: d.roles[i], Output: t.text, Secrets: m})
 	}
 	return all
 }
@@ -58,7 +59,7 @@ const maxLogFiles, maxLogBytes = 100, 64 << 20
 
 // OutputFiles returns the output of each host of real processes, and the log files that it has now.
 func (d *Deployment) OutputFiles() (all []history.File) {
-	for _, h := range d.Hosts() {
+	for _, h := range d.Hosts(nil) { // the run masks its whole outcome
 		if len(h.Output) > 0 {
 			all = append(all, history.File{Name: h.FileName() + ".log", Content: h.Output})
 		}

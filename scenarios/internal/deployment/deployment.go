@@ -58,8 +58,8 @@ type Options struct {
 	Sites      bool                     // collect call sites
 	Writes     bool                     // watch the writes of an existing test, with their call sites
 	Print      func(history.OutputLine) // gets the output as it comes
-	Secrets    *secret.Mask
-	Tape       *tape.Session // nil without snapshots
+	Secrets    *secret.Mask             // for what is written while the run goes on
+	Tape       *tape.Session            // nil without snapshots
 	Archives   Archives
 	Launcher   trap.Launcher // nil unless the clients are plain processes
 	// Attach, if set, is called for each server before its guest is made.
@@ -103,6 +103,7 @@ type Deployment struct {
 
 	etcd    etcdtap.Observer
 	packets *capture.Recorder // nil: traffic is not captured
+	sent    *capture.Recorder // the same packets, also of a run that needs them only to find secrets
 	opened  map[recorded.Input]bool
 	echoTo  func(process, line string)
 	muted   bool

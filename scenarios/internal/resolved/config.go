@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -46,7 +47,8 @@ type Scenario struct {
 	Outside bool
 	System  *deploy.System // nil unless the scenario is a file
 	Startup Startup
-	View    *view.View // see NewView
+	View    *view.View  // see NewView
+	Secrets *secret.Set // nil without guests
 
 	Session, Settle time.Duration
 	// Backoff is how much longer than usual a program may need after a long outage.

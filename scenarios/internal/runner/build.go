@@ -59,7 +59,7 @@ type world struct {
 	trace      []outcome.TraceEvent
 	warnings   []history.Warning
 	earlyStops []recorded.EarlyStop
-	secrets    *secret.Mask
+	secrets    *secret.Set
 	exchanges  exchanges           // of the clients of a cluster, if the history is kept
 	requests   *caveats.Observer   // nil unless guests use ZooKeeper
 	unaimed    *caveats.Observer   // of the user's servers, if faults do not take them for its clients
@@ -76,7 +76,7 @@ type builtInClient struct {
 // build makes the world of a plan. Each server, each client and the probe is either built in or a guest.
 func build(s *resolved.Scenario, p *resolved.Plan, o Options, b *guest.Bubble) *world {
 	w := emptyWorld(*s, p)
-	w.options, w.bubble, w.secrets = o, b, secretMask(s)
+	w.options, w.bubble, w.secrets = o, b, s.Secrets
 	w.beginRoot(o.tape)
 	w.observeEnsemble()
 	reserveHistory(p, w.log)

@@ -48,7 +48,7 @@ func runSession(s *resolved.Scenario, p *resolved.Plan, o Options) (out *outcome
 		out = w.finish(err)
 	}
 	if out == nil && err != nil {
-		out = failed(s, p, runchecks.Failure(abortOf(err)))
+		out = maskOutcome(s.Secrets.Cautious(), failed(s, p, runchecks.Failure(abortOf(err))))
 	}
 	return out, clean && err == nil
 }

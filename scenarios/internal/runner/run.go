@@ -103,7 +103,7 @@ func (w *world) conclude(err error) (out *outcome.Outcome, clean bool) {
 		o.Judged(out)
 	}
 	if o.Debugging.Stopped != nil && w.sim.Kernel.Cause() == kernel.Limit {
-		o.Debugging.Stopped(w.deployment.Hosts())
+		o.Debugging.Stopped(w.deployment.Hosts(w.secrets.Mask()))
 	}
 	return out, w.tearDownGuests()
 }
@@ -118,9 +118,12 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 	log.End = w.end(err)
 	log.Inputs, private.Of(log).LookedAt = w.deployment.Inputs(), w.scenario.View.SeenFiles()
 	w.hideFolderNames(log)
-	w.maskMessages(log)
+	w.secrets = w.secrets.After(w.deployment.Sent())
+	unmasked := *log
+	maskMessages(w.secrets.Mask(), log)
 	out = w.judge(log)
 	w.deployment.WarnOfLikelyMistakes(log, out)
+	w.addAliases(out, &unmasked)
 	if w.programs != nil {
 		w.programs.stop()
 	}
@@ -131,9 +134,10 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 			private.Of(w.bubble).Annotate(log)
 		}
 		w.deployment.AddCallSites(log)
+		w.secrets = w.secrets.With(loginsInSources(log))
 		out.History = log
 		if len(out.Findings())+len(out.Doubts) > 0 {
-			log.Files, log.Traffic = w.deployment.OutputFiles(), w.deployment.Traffic(log, out.Findings())
+			log.Files, log.Traffic = w.deployment.OutputFiles(), w.deployment.Traffic(log, out.Findings(), w.secrets.Mask())
 		}
 	}
 	w.showRealPaths(out)
@@ -142,7 +146,7 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 	if w.sampler != nil {
 		out.Samples = w.sampler.Samples()
 	}
-	return w.maskOutcome(out)
+	return maskOutcome(w.secrets.Mask(), out)
 }
 
 // watch keeps what is asked for of the events.

@@ -2,80 +2,172 @@ package runner
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/container"
+	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
-	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
-// Any role may learn a secret from another, so one mask covers the whole run. It is applied to what leaves the run.
-// Programs, the digest and the data that checkers compare have the true values.
-
-// secretMask returns nil if no program of the scenario gets a secret.
-func secretMask(s *resolved.Scenario) *secret.Mask {
-	if !s.Kinds.HasRealProcesses() {
-		return nil
-	}
-	var values []secret.Value
-	public := []string{s.Name}
-	add := func(role string, env []string, containers container.Group) {
-		public = append(public, role)
-		values = append(values, secret.FromEnvironment(env)...)
-		for _, c := range containers {
-			public = append(public, c.Name)
-			values = append(values, c.Secrets...)
-		}
-	}
-	for _, p := range slices.Concat(s.Servers, s.Clients, []resolved.Process{{Role: s.Probe}}) {
-		if p.Command != nil {
-			add(resolved.HostName(p.Name, p.Instance), p.Command.Env, p.Command.Containers)
-		}
-	}
-	if s.System != nil {
-		add("setup", s.System.Env, s.System.Tools)
-		for _, r := range s.System.Roles {
-			if r.Task != nil {
-				add(r.Name, r.Task.Env, r.Containers)
-			}
-		}
-	}
-	return secret.NewMask(values, public)
-}
+// Secrets are masked in what leaves a run. Programs, the digest and the data that checkers compare have the true values.
+// A signature that a mask changes gets aliases, so that it matches the same patterns and stored plans as without the mask.
 
 // unmaskedFields have only zoobreak's own identifiers, which code reads, or have been masked before they were encoded.
 var unmaskedFields = []string{
 	"Checkout", // a replay needs its paths as they are
 	"Kind", "Status", "Source", "Class", "Rule", "Checker", "Clause", "Fault", "Plan", "Seed", "Digest", "Inputs", "Traffic",
+	"Scenario", "Settings", "Signature", "Aliases",
 }
 
 // maskMessages masks what programs have said about their failures, before the checkers make signatures of it. A signature
 // leaves out the digits of a message, and what remains of a secret could not be recognized afterwards.
-func (w *world) maskMessages(log *history.Log) {
-	if w.secrets == nil || w.plan.Rules.SecretsInSignatures {
+// It changes nothing that a copy of the log shares.
+func maskMessages(m *secret.Mask, log *history.Log) {
+	if m == nil {
 		return
 	}
-	for i := range log.Ops {
-		op := &log.Ops[i]
-		op.Error = w.secrets.Text(op.Error)
+	log.Ops = replaced(log.Ops, func(op *history.Op) *history.Op {
+		name, message := op.Name, m.Text(op.Error)
 		if op.Kind == history.Note {
-			op.Name = w.secrets.Text(op.Name)
+			name = m.Text(name)
+		}
+		if name == op.Name && message == op.Error {
+			return op
+		}
+		masked := *op
+		masked.Name, masked.Error = name, message
+		return &masked
+	})
+	log.Facts = replaced(log.Facts, func(f *history.Fact) *history.Fact {
+		if f.Guest == nil || f.Guest.Failure == nil {
+			return f
+		}
+		masked, guest := *f, *f.Guest
+		masked.Guest, guest.Failure = &guest, secret.Without(m, guest.Failure, unmaskedFields...)
+		return &masked
+	})
+	log.End = secret.Without(m, log.End, unmaskedFields...)
+}
+
+// replaced copies a slice only if f returns another element for one of its own.
+func replaced[T any](all []T, f func(*T) *T) []T {
+	result := all
+	for i := range all {
+		if other := f(&all[i]); other != &all[i] {
+			if &result[0] == &all[0] {
+				result = slices.Clone(all)
+			}
+			result[i] = *other
+		}
+	}
+	return result
+}
+
+// addAliases judges the history again, without a mask and with the widest one, if a signature may depend on that.
+func (w *world) addAliases(out *outcome.Outcome, unmasked *history.Log) {
+	widest := w.secrets.Widest()
+	depends := func(texts ...string) bool {
+		return slices.ContainsFunc(texts, func(text string) bool { return secret.IsMasked(text) || widest.Text(text) != text })
+	}
+	inFinding := func(f outcome.Finding) bool { return depends(f.Signature, f.Message) }
+	inWarning := func(x history.Warning) bool { return depends(x.Subject) }
+	if widest == nil || !slices.ContainsFunc(out.Findings(), inFinding) && !slices.ContainsFunc(out.Warnings, inWarning) {
+		return
+	}
+	for _, m := range []*secret.Mask{nil, widest} {
+		saved, log := *out, *unmasked
+		maskMessages(m, &log)
+		saved.History = &log
+		other := w.service.Recheck(&saved)
+		for _, f := range findingsOf(out) {
+			for _, same := range append(other.Findings(), *f) {
+				if same.Rule == f.Rule && slices.Equal(same.Evidence, f.Evidence) && inFinding(*f) {
+					f.Aliases = withAlias(f.Aliases, f.Signature, m.Text(same.Signature))
+					f.Aliases = withAlias(f.Aliases, f.Signature, w.secrets.Mask().Text(same.Signature)) // a stored one is masked when it is read
+				}
+			}
+		}
+		for i := range out.Warnings {
+			x := &out.Warnings[i]
+			for _, same := range other.Warnings {
+				if same.Kind == x.Kind && widest.Text(same.Message) == widest.Text(x.Message) && inWarning(*x) {
+					x.Aliases = withAlias(x.Aliases, x.Subject, m.Text(same.Subject))
+				}
+			}
+		}
+	}
+}
+
+// withAlias adds another form of a signature, unless masks make no difference to it.
+func withAlias(a recorded.Aliases, signature, other string) recorded.Aliases {
+	if other == signature && !secret.IsMasked(signature) {
+		return a
+	}
+	return a.With(signature, other)
+}
+
+func findingsOf(out *outcome.Outcome) (all []*outcome.Finding) {
+	for _, c := range out.Checks {
+		for i := range c.Findings {
+			all = append(all, &c.Findings[i])
+		}
+	}
+	for i := range out.Doubts {
+		all = append(all, &out.Doubts[i].Finding)
+	}
+	return all
+}
+
+// loginsInSources returns the passwords in the source code that a report quotes, which the run need not have sent.
+func loginsInSources(log *history.Log) (all []string) {
+	if log.Annotations != nil {
+		for _, excerpt := range log.Annotations.Sources {
+			all = append(all, secret.LoginsInSource(strings.Join(excerpt.Text, "\n"))...)
 		}
 	}
 	for _, f := range log.Facts {
-		if f.Guest != nil {
-			f.Guest.Failure = secret.Without(w.secrets, f.Guest.Failure, unmaskedFields...)
+		if f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Test != nil {
+			all = append(all, secret.LoginsInSource(strings.Join(f.Guest.Failure.Test.Report, "\n"))...)
 		}
 	}
-	log.End = secret.Without(w.secrets, log.End, unmaskedFields...)
+	return all
 }
 
 // maskOutcome returns the outcome, with its history and files, without secrets.
-func (w *world) maskOutcome(out *outcome.Outcome) *outcome.Outcome {
-	except := unmaskedFields
-	if w.secrets != nil && w.plan.Rules.SecretsInSignatures {
-		except = append(slices.Clip(except), "Signature")
+func maskOutcome(m *secret.Mask, out *outcome.Outcome) *outcome.Outcome {
+	if m == nil {
+		return out
 	}
-	return secret.Without(w.secrets, out, except...)
+	maskSignatures(m, out)
+	return secret.Without(m, out, unmaskedFields...)
+}
+
+// maskSignatures masks the secrets that have reached a signature by another way than a message, such as a znode's path.
+func maskSignatures(m *secret.Mask, out *outcome.Outcome) {
+	mask := func(rule string, signature *string, aliases *recorded.Aliases) {
+		shape := strings.TrimPrefix(*signature, rule)
+		if masked := strings.TrimSuffix(*signature, shape) + m.Text(shape); masked != *signature {
+			*signature, *aliases = masked, aliases.With(*signature, masked)
+		}
+	}
+	findings := findingsOf(out)
+	for _, f := range findings {
+		if i := slices.IndexFunc(findings, func(cause *outcome.Finding) bool { return cause.Signature == f.Follows.Signature }); i >= 0 {
+			f.Follows.Aliases = findings[i].Aliases
+		}
+	}
+	for _, f := range findings {
+		mask(f.Rule, &f.Signature, &f.Aliases)
+		mask(f.Rule, &f.Formerly, &f.Aliases)
+		mask(f.Follows.Rule, &f.Follows.Signature, &f.Follows.Aliases)
+	}
+	for i := range out.Warnings {
+		x := &out.Warnings[i]
+		mask(x.Rule, &x.Subject, &x.Aliases)
+	}
+	for i := range out.Ledger {
+		e := &out.Ledger[i]
+		mask(e.Rule, &e.Signature, new(recorded.Aliases))
+	}
 }

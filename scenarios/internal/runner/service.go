@@ -37,6 +37,8 @@ type Service struct {
 	Hooks    Hooks
 	// Judge adds the checks and the verdict to the outcome of the run.
 	Judge func(*history.Log, *outcome.Outcome)
+	// Recheck judges the history of an outcome again, and changes nothing.
+	Recheck func(*outcome.Outcome) *outcome.Outcome
 }
 
 // Hooks let a built-in service take part in the phases of a run.

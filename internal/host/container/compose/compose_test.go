@@ -102,10 +102,12 @@ func TestAKeyThatWouldChangeTheResultIsNamed(t *testing.T) {
 
 func TestAValueFromTheEnvironmentMakesAServiceSecret(t *testing.T) {
 	t.Setenv("TOKEN", "from-the-shell")
+	t.Setenv("MODE", "leader-loop-dies")
 	for keys, want := range map[string]bool{
 		"image: 'a:${PASSWORD}', environment: [A=b]":          false,
 		"image: a, command: 'db -p ${PASSWORD}'":              true,
 		"image: a, environment: ['URL=db://${TOKEN}@']":       true,
+		"image: a, environment: [MODE]":                       false,
 		"image: a, environment: [TOKEN]":                      true,
 		"image: a, env_file: db.env":                          true,
 		"image: a, env_file: [{path: none, required: false}]": false,
@@ -117,7 +119,7 @@ func TestAValueFromTheEnvironmentMakesAServiceSecret(t *testing.T) {
 		p, err := load(t, files, Options{})
 		require.NoError(t, err)
 		c := p.Groups[0].Containers()[0]
-		assert.Equal(t, want, c.Secret, keys)
+		assert.Equal(t, want, c.HasSecret(), keys)
 		assert.NotContains(t, c.Shown(c.Args), "from-the-file")
 	}
 }
@@ -129,7 +131,7 @@ func TestTheSecretsOfAService(t *testing.T) {
 	files[".env"], files["db.env"], files["s.txt"] = "P=from-dot-env", `B="from a file"`, "tulips\n"
 	p, err := load(t, files, Options{})
 	require.NoError(t, err)
-	mask := secret.NewMask(p.Groups[0].Containers()[0].Secrets, nil)
+	mask := secret.NewSet(p.Groups[0].Containers()[0].Secrets, nil).Cautious()
 	assert.Regexp(t, `^\*+,\*+,\*+,\*+,in-the-open$`, mask.Text("from-the-shell,from-dot-env,from a file,tulips,in-the-open"))
 }
 
@@ -180,7 +182,7 @@ func TestAnIncludedFileMayHaveSecrets(t *testing.T) {
 		"db.env":       "KEY=from-the-file",
 	}, Options{})
 	require.NoError(t, err)
-	assert.True(t, p.Group("db").Containers()[0].Secret)
+	assert.True(t, p.Group("db").Containers()[0].HasSecret())
 }
 
 func TestReplicas(t *testing.T) {

@@ -55,7 +55,7 @@ func (c *converter) secretsOf(s types.ServiceConfig) (all []secret.Value) {
 	for _, use := range s.Secrets {
 		f := c.file.Secrets[use.Source]
 		content, _ := os.ReadFile(f.File) // mountFile reports one that is missing
-		all = append(all, secret.Value{Text: cmp.Or(string(content), f.Content, c.file.Environment[f.Environment]), Declared: true})
+		all = append(all, secret.Value{Text: cmp.Or(string(content), f.Content, c.file.Environment[f.Environment]), Source: secret.Declared})
 	}
 	return all
 }

@@ -153,7 +153,6 @@ func (c *converter) service(s types.ServiceConfig) (converted *Service, key stri
 	}
 	setChecks(spec, s, converted.healthAwaited)
 	spec.Secrets = c.secretsOf(s)
-	spec.Secret = len(spec.Secrets) > 0
 	if converted.healthAwaited && spec.Health == nil {
 		return nil, "healthcheck", errors.New("another service waits for service_healthy, but neither the service nor its image has a health check")
 	}

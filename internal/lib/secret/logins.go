@@ -1,0 +1,181 @@
+package secret
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/binary"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// passwordWord ends the name of a field, an option or a variable whose value is a password.
+const passwordWord = `(?:pass(?:word|wd|phrase)|(?:\b|_|require|db|pg|ssh)pass|(?:\b|_)pw|[_.-]pwd|secret|token|credentials?|cookie|` +
+	`(?:[_.-]|master)auth|authorization|[_.-]login|(?:api|access|secret|private|master|encryption|signing)[_.-]?key)\d*`
+
+// The groups of a pattern are alternatives, and the one that has matched is the password.
+const (
+	quoted = `(?:"([^"\n]+)"|'([^'\n]+)')`
+	word   = `(?:` + quoted + `|([^\s"'&;,]+))`
+)
+
+var (
+	// inAnyText matches what is a login wherever it appears.
+	inAnyText = patterns(
+		`(?i)`+passwordWord+`["']?\]?(?: string|: str)?[ \t]*(?::=|=>|[=:])[ \t]*(?:\[\]byte\(|b)?`+quoted,
+		`(?i)(?:identified by|password)[ (]`+quoted,
+		`(?i)\b(?:basic|bearer) ([\w+/.~-]*[\d=][\w+/.=~-]*)`,
+		`\buser_\w+="([^"\n]+)"`, // JAAS
+	)
+	// inSettings matches what is a login in a command or a configuration file. In source code it would be an expression.
+	inSettings = patterns(
+		`(?i)`+passwordWord+`(?:[ \t]*=|:)[ \t]*([^\s"'&;,]+)`,
+		`(?i)(?:^|\s)--?[\w.-]*?`+passwordWord+`[ \t]+`+word,
+		`(?im)^[ \t]*(?:requirepass|masterauth|password)[ \t]+`+word+`[ \t]*$`,
+		`(?:redis|valkey)-\w+ (?:[^\n;|&]* )?(?:-a|(?i:auth)) `+word,
+		`(?:mysql|mariadb)\w* (?:[^\n;|&]* )?-p`+word,
+	)
+	// credentials match "user:password".
+	credentials = patterns(
+		`(?i)digest["'][^"'\n]{1,24}["']([^"'\s:]+:[^"'\n]+)["']`,
+		`(?i)(?:addauth digest|curl [^\n;|&]*?(?:-u|--user)) ["']?([^"'\s:]+:[^"'\s]+)`,
+	)
+	userInfo = regexp.MustCompile(`(?:://|^)([^\s:/@"']*:[^\s/"']+)@`)
+)
+
+func patterns(expressions ...string) (all []*regexp.Regexp) {
+	for _, e := range expressions {
+		all = append(all, regexp.MustCompile(e))
+	}
+	return all
+}
+
+func literalsIn(text string, patterns []*regexp.Regexp) (all []string) {
+	for _, p := range patterns {
+		for _, groups := range p.FindAllStringSubmatch(text, -1) {
+			if found := strings.Join(groups[1:], ""); isLiteral(found) {
+				all = append(all, found)
+			}
+		}
+	}
+	return all
+}
+
+// placeholder matches a reference to a variable, a verb of a format, the next option, or the scheme before a token.
+var placeholder = regexp.MustCompile("^(?:[^:]*:)?(?:\\$[{(]|\\$+[A-Za-z_]+\\d?$|\\{|%[sv(]|`)|^--|^(?i:basic|bearer)$")
+
+func isLiteral(text string) bool { return text != "" && !placeholder.MatchString(text) }
+
+// LoginsInSource returns the passwords that source code has as literals.
+func LoginsInSource(text string) []string {
+	all := literalsIn(text, inAnyText)
+	for _, c := range literalsIn(text, credentials) {
+		all = append(all, credential(c)...)
+	}
+	for _, c := range literalsIn(text, []*regexp.Regexp{userInfo}) {
+		plain, _ := url.PathUnescape(c) // it is empty if the URL is not escaped
+		all = slices.Concat(all, credential(c), credential(plain))
+	}
+	return all
+}
+
+// loginsInText returns the passwords in a command, a URL, a connection string or a configuration file.
+func loginsInText(text string) []string {
+	return slices.DeleteFunc(append(LoginsInSource(text), literalsIn(text, inSettings)...), namesFile)
+}
+
+// credential returns the password of "user:password". It returns the whole if the password is too short to be masked alone.
+func credential(text string) []string {
+	if _, password, _ := strings.Cut(text, ":"); len(password) >= minLength {
+		return []string{password}
+	}
+	return []string{text}
+}
+
+// credentialIn returns the password in a secret that has the form "user:password", or is the value of a header Authorization.
+func credentialIn(text string) []string {
+	scheme, token, _ := strings.Cut(text, " ")
+	if plain, err := base64.StdEncoding.DecodeString(token); err == nil && strings.EqualFold(scheme, "basic") {
+		return credential(string(plain))
+	}
+	switch {
+	case strings.EqualFold(scheme, "bearer"):
+		return []string{token}
+	case strings.Count(text, ":") == 1 && !strings.ContainsAny(text, " \n/"):
+		return credential(text)
+	}
+	return nil
+}
+
+// wireLogins has a text that each kind of login contains, and the function that reads the login from what follows that text.
+// Every run searches all of its traffic, which regular expressions would make slow.
+var wireLogins = []struct {
+	marker string
+	read   func(rest []byte) []string
+}{
+	{"digest\x00\x00", zooKeeperLogin},
+	{"$4\r\nAUTH\r\n", redisLogin},
+	{"$4\r\nauth\r\n", redisLogin},
+	{"uthorization: ", func(rest []byte) []string { return credentialIn(string(firstLine(rest))) }},
+	{"assword", func(rest []byte) []string { return loginsInText("password" + string(firstLine(rest))) }},
+}
+
+// loginsInStream returns the passwords in what a client has sent on one connection.
+func loginsInStream(stream []byte) []string {
+	all := postgresLogin(stream)
+	for _, login := range wireLogins {
+		for rest, found := stream, true; found; {
+			if _, rest, found = bytes.Cut(rest, []byte(login.marker)); found {
+				all = append(all, login.read(rest)...)
+			}
+		}
+	}
+	return all
+}
+
+// firstLine returns the printable start of some data.
+func firstLine(b []byte) []byte {
+	b = b[:min(len(b), 4096)]
+	if end := bytes.IndexFunc(b, func(r rune) bool { return r < ' ' }); end >= 0 {
+		return b[:end]
+	}
+	return b
+}
+
+// aclDigest matches the identity in an ACL, which follows the same scheme as a login and has only a hash.
+var aclDigest = regexp.MustCompile(`:[\w+/]{27}=$`)
+
+func zooKeeperLogin(rest []byte) []string {
+	if len(rest) < 2 {
+		return nil
+	}
+	login := rest[2:min(len(rest), 2+int(binary.BigEndian.Uint16(rest)))]
+	if !bytes.Contains(login, []byte(":")) || aclDigest.Match(login) {
+		return nil
+	}
+	return credential(string(login))
+}
+
+// redisArguments matches those of AUTH: a password, which a user's name may precede.
+var redisArguments = regexp.MustCompile(`^(?:\$\d+\r\n([^\r]*)\r\n){1,2}`)
+
+func redisLogin(rest []byte) []string {
+	if m := redisArguments.FindSubmatch(rest); m != nil {
+		return []string{string(m[1])}
+	}
+	return nil
+}
+
+// postgresLogin reads the message that follows the start-up message, if that is a password or its MD5 hash.
+func postgresLogin(stream []byte) []string {
+	stream = bytes.TrimPrefix(stream, []byte("\x00\x00\x00\x08\x04\xd2\x16\x2f")) // a request for TLS that was refused
+	if len(stream) < 8 || string(stream[:2]) != "\x00\x00" || string(stream[4:7]) != "\x00\x03\x00" {
+		return nil
+	}
+	next := stream[min(len(stream), int(binary.BigEndian.Uint32(stream))):]
+	if len(next) < 5 || next[0] != 'p' || bytes.HasPrefix(next[5:], []byte("SCRAM-")) {
+		return nil
+	}
+	return []string{string(firstLine(next[5:]))}
+}

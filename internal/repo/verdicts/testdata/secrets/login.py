@@ -1,0 +1,15 @@
+import os
+import sys
+from urllib.parse import urlsplit
+
+from kazoo.client import KazooClient
+
+zk = KazooClient(os.environ["ZOOKEEPER"])
+zk.start()
+given = [os.environ["DB_PASSWORD"], os.environ["API_TOKEN"], str(urlsplit(sys.argv[1]).password), sys.argv[2].split("=")[1], os.environ["SENT"]]
+everything = " ".join(["open-marker Zq7source9Xk", *given])
+print("has", everything)
+os.path.exists("/tmp/open-marker " + " ".join(given))
+zk.add_auth("digest", "app:Zq7source9Xk")
+zk.create("/a", f"sent {everything}".encode())
+print("zoobreak: fail refused", everything)

@@ -1,0 +1,75 @@
+package scenarios
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/host/container"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
+)
+
+// Secrets is Scenario.secrets.
+func (moduleMethods) Secrets(s *Scenario) *secret.Set { return s.secrets() }
+
+// MaskSignature masks a stored signature, which an earlier release may have written with a secret. The result matches the same
+// findings, by their aliases.
+func (moduleMethods) MaskSignature(s *Scenario, signature string) string {
+	rule, _, _ := strings.Cut(signature, ": ")
+	return rule + s.secrets().Mask().Text(signature[len(rule):])
+}
+
+// secrets returns those that are known before a run. Any role may learn a secret from another, so one set covers them all.
+func (s *Scenario) secrets() *secret.Set {
+	if !s.HasGuests() {
+		return nil
+	}
+	given := givenValues{public: []string{s.Name}}
+	isGoTest := private.Of(s).HasGoProcesses()
+	if isGoTest || s.HasInProcessGuests() {
+		given.values = secret.FromProcess()
+	}
+	for _, r := range s.commandRoles() {
+		c := *r.Command
+		if isGoTest && slices.ContainsFunc(s.Roles, func(client Role) bool { return client.Command == r.Command }) {
+			c.Env = nil // a copy of this process's, which the user has not written
+		}
+		given.add(r.Name, c)
+	}
+	if system := s.System; system != nil {
+		given.values = append(given.values, system.Written...)
+		given.add("setup", Command{Env: system.Env, Containers: system.Tools})
+		for _, r := range system.Roles {
+			if r.Task != nil {
+				given.add(r.Name, Command{Args: r.Task.Args, Env: r.Task.Env, Files: r.Task.Files, Containers: r.Containers})
+			}
+		}
+	}
+	return secret.NewSet(given.values, given.public)
+}
+
+// givenValues collects the arguments of secret.NewSet.
+type givenValues struct {
+	values []secret.Value
+	public []string
+}
+
+func (g *givenValues) add(role string, c Command) {
+	g.public = append(g.public, role)
+	g.values = append(append(g.values, secret.FromCommand(c.Args)), secret.FromEnvironment(c.Env)...)
+	for _, name := range slices.Sorted(maps.Keys(c.Files)) {
+		g.values = append(g.values, secret.Value{Text: c.Files[name], Source: secret.Written})
+	}
+	for _, spec := range c.Containers {
+		g.addContainer(spec)
+	}
+}
+
+func (g *givenValues) addContainer(c *container.Spec) {
+	g.add(c.Name, Command{Args: c.Args, Env: c.Env, Files: c.Files})
+	g.values = append(g.values, c.Secrets...)
+	if c.Health != nil {
+		g.values = append(g.values, secret.FromCommand(c.Health.Args))
+	}
+}
