@@ -35,7 +35,7 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 	r.Names, r.LongestSession, r.Quorum = s.serverNames(p), s.longestSession(p), s.quorum(p)
 	r.Stock = resolved.Stock{Refusals: p.Knobs.StockWarnings, ShortSessions: p.Knobs.StockWarnings && p.Knobs.MinSession == 0}
 	r.Startup.ServersStartLate, r.Startup.EarlyRoles = s.startsServersLate(p), p.EarlyRoles
-	r.Secrets = s.secrets()
+	r.Secrets, r.Arguments = s.secrets(), s.argumentTexts()
 	r.DelayedPackages, r.Roles = p.Packages, s.clientRoles(p)
 	r.Properties = s.awaitedProperties(p)
 	r.AwaitsSilence = private.Of(s).Settings.Strict >= warnings.Level2 && !p.rules().SilenceUnawaited

@@ -90,7 +90,7 @@ func (r Role) Validate() error {
 // Commands identifies the programs that the scenario runs as real processes. It reads their files, and masks secrets.
 func (s *Scenario) Commands() (all []outcome.Command) {
 	for _, r := range s.commandRoles() {
-		c := outcome.Command{Role: r.Name, Args: s.secrets().Cautious().Words(r.Command.Containers.Of(1).Shown(r.Command.Args))}
+		c := outcome.Command{Role: r.Name, Args: s.secrets().Mask().Words(r.Command.Containers.Of(1).Shown(r.Command.Args))}
 		if p, err := deployment.Program(r.forRunner()); err == nil {
 			for _, f := range p.Identify() {
 				c.Files = append(c.Files, outcome.FileSum{Name: f.Name, SHA256: f.Sum})

@@ -5,13 +5,49 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 )
 
-// Secrets is Scenario.secrets.
-func (moduleMethods) Secrets(s *Scenario) *secret.Set { return s.secrets() }
+// Secrets returns those of a scenario, with the ones that a run has found in its arguments. The outcome may be nil.
+func (moduleMethods) Secrets(s *Scenario, out *outcome.Outcome) *secret.Set {
+	if out == nil {
+		return s.secrets()
+	}
+	var found []string
+	texts := s.argumentTexts()
+	for _, role := range slices.Sorted(maps.Keys(out.Masked)) {
+		for _, span := range out.Masked[role] {
+			if 0 <= span[0] && span[0] < span[1] && span[1] <= len(texts[role]) { // the outcome may be from a file
+				found = append(found, texts[role][span[0]:span[1]])
+			}
+		}
+	}
+	return s.secrets().With(found)
+}
+
+// CommandsOf is Scenario.Commands for the record of a run.
+func (m moduleMethods) CommandsOf(s *Scenario, out *outcome.Outcome) []outcome.Command {
+	all := s.Commands()
+	for i := range all {
+		all[i].Args = m.Secrets(s, out).Mask().Words(all[i].Args)
+	}
+	return all
+}
+
+// argumentTexts returns the value of resolved.Scenario.Arguments.
+func (s *Scenario) argumentTexts() map[string]string {
+	if s.System == nil {
+		return nil
+	}
+	texts := map[string]string{}
+	for _, r := range s.commandRoles() {
+		texts[r.Name] = strings.Join(slices.Concat(r.Command.Args, r.Command.Env), "\x00")
+	}
+	return texts
+}
 
 // MaskSignature masks a stored signature, which an earlier release may have written with a secret. The result matches the same
 // findings, by their aliases.

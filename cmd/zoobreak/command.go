@@ -288,11 +288,12 @@ func (d *described) readBeside(servers string, program []byte, r settings.Reques
 	return nil
 }
 
-// withPrograms completes a command that repeats a plan of the scenario, with its settings and its programs. It is only printed.
-func withPrograms(c cmdline.Command, s *scenarios.Scenario) cmdline.Command {
+// withPrograms completes a command that repeats a plan of the scenario, with its settings and its programs. It is only printed, so it
+// lacks the secrets of the scenario, and those that a run has revealed. The outcome of that may be nil.
+func withPrograms(c cmdline.Command, s *scenarios.Scenario, out *outcome.Outcome) cmdline.Command {
 	c = c.With(flagsOf(s)...)
 	if d, ok := source(s); ok && d.runsPrograms() {
-		return c.With(withoutSecrets(d.named, private.Of(s).Secrets(s).Mask())...)
+		return c.With(withoutSecrets(d.named, private.Of(s).Secrets(s, out).Mask())...)
 	}
 	return c
 }
@@ -331,7 +332,7 @@ func changedPrograms(s *scenarios.Scenario, r *campaign.Record) (notes []string)
 			notes = append(notes, "the finding had no role "+now.Role)
 			continue
 		}
-		if then := private.Of(s).Secrets(s).Cautious().Words(r.Commands[i].Args); !slices.Equal(then, now.Args) {
+		if then := private.Of(s).Secrets(s, nil).Mask().Words(r.Commands[i].Args); !slices.EqualFunc(then, now.Args, secret.Covers) {
 			notes = append(notes, fmt.Sprintf("the command of %s differs: the finding ran %s", now.Role, strings.Join(then, " ")))
 			continue
 		}

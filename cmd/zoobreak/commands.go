@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -81,12 +80,14 @@ func contradictionAt(f reports.Finding) (at clock.Instant) {
 
 // reportOf returns the report of a finding for the terminal. Path names the finding or its plan.
 func reportOf(found campaign.Found, path string) reports.Finding {
-	found.Arguments = argumentsOf(found.Scenario)
+	found.Arguments = argumentsOf(found)
 	f := found.Report("")
 	addCommands(&f, path)
 	f.Dir, f.Files = path, outputFiles(path)
 	return f
 }
 
-// argumentsOf returns what ends a command that repeats a plan of the scenario.
-func argumentsOf(s *scenarios.Scenario) []string { return withPrograms(cmdline.Command{}, s).Args }
+// argumentsOf returns what ends a command that repeats the plan of a finding.
+func argumentsOf(f campaign.Found) []string {
+	return withPrograms(cmdline.Command{}, f.Scenario, f.Outcome).Args
+}

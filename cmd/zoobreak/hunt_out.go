@@ -45,6 +45,6 @@ func (p *printer) showUnsaved(f campaign.Found) {
 	}
 	p.clearProgress()
 	line, _ := f.Repro(packageOf(f.Scenario)).Line()
-	replay := withPrograms(replayOf(line, f.Scenario.Tier()), f.Scenario)
+	replay := withPrograms(replayOf(line, f.Scenario.Tier()), f.Scenario, f.Outcome)
 	_ = reports.Text(w, f.Report(replay.String())) // the error of saving is the one to report
 }

@@ -59,7 +59,7 @@ func findingOfPlan(c *cobra.Command, path string) (f reports.Finding, err error)
 		return f, exit{exitNothing, "the plan does not fail: there is nothing to inspect"}
 	}
 	found := campaign.Seen(s.scenario, s.plan, o, campaign.Telling(o.Findings()))
-	return found.Report(withPrograms(replayOf(path, s.scenario.Tier()), s.scenario).String()), nil
+	return found.Report(withPrograms(replayOf(path, s.scenario.Tier()), s.scenario, found.Outcome).String()), nil
 }
 
 // talk answers commands, one a line, until one of them is the last.

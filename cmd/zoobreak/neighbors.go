@@ -40,7 +40,7 @@ func huntOf(s *scenarios.Scenario, plan string) cmdline.Command {
 	case s.Test != nil:
 		return zoobreak("hunt", cmdline.Path(plan))
 	case fromFile && d.Scenario == read[programEnv].Scenario:
-		return withPrograms(zoobreak("hunt"), s)
+		return withPrograms(zoobreak("hunt"), s, nil)
 	case fromFile:
 		return zoobreak("hunt", d.named[len(d.named)-1]).With(flagsOf(s)...)
 	}

@@ -39,9 +39,9 @@ type savedRun struct {
 
 func (p *publisher) publish(f campaign.Found, out string, withPlots bool) (dir string, err error) {
 	dir = filepath.Join(out, f.Name())
-	f.Package, f.Arguments = packageOf(f.Scenario), argumentsOf(f.Scenario)
+	f.Package, f.Arguments = packageOf(f.Scenario), argumentsOf(f)
 	if len(f.Arguments) > 0 && (f.Command == "" || private.Of(&f).Test == "") { // a framework's test keeps its own command
-		f.Command = withPrograms(replayOf(dir, f.Scenario.Tier()), f.Scenario).String()
+		f.Command = withPrograms(replayOf(dir, f.Scenario.Tier()), f.Scenario, f.Outcome).String()
 	}
 	p.recent = slices.DeleteFunc(p.recent, func(r savedRun) bool { return r.dir == dir })
 	for _, r := range p.recent {

@@ -83,7 +83,7 @@ Try a program with --no-faults first: it shows what the program prints, with vir
 				return usage("--output shows what real processes print, and %s has none; replay --trace shows the lines of other guests", s.Name)
 			}
 			q.Output = f.output || f.noFaults && !c.Flags().Changed("output")
-			return runOne(c, s, q, f, withPrograms(inTier(again, s.Tier()), s))
+			return runOne(c, s, q, f, withPrograms(inTier(again, s.Tier()), s, nil))
 		},
 	}
 	c.Flags().TextVar(&seed, "seed", scenarios.Seed{}, "the `seed` that draws the plan; 42@1500:7 runs seed 42 up to event 1500, then seed 7")

@@ -126,7 +126,7 @@ func flagsOf(s *scenarios.Scenario) []string {
 	if i := slices.Index(flags, "--clients"); i >= 0 && s.Test == nil { // a program has it among its own, as its plan says
 		flags = slices.Delete(flags, i, i+2)
 	}
-	return slices.Concat(flags, installationFlags(s), private.Of(s).Secrets(s).Mask().Words(invoked.programFlags()))
+	return slices.Concat(flags, installationFlags(s), private.Of(s).Secrets(s, nil).Mask().Words(invoked.programFlags()))
 }
 
 // keyOf is equal for two hunts of a scenario only if their flags and variables let one continue the other.

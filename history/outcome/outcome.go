@@ -266,6 +266,8 @@ type Outcome struct {
 	Start    Start    `json:"start,omitzero"`
 	// Recipes is nil unless the run tests a user's recipes.
 	Recipes *recorded.Recipes `json:"recipes,omitempty"`
+	// Masked says where the arguments of real processes have secrets, some of which only a run reveals.
+	Masked recorded.MaskedArguments `json:"masked,omitempty"`
 	// Endings says how the real processes ended.
 	Endings Endings `json:"endings,omitempty"`
 	// Limits are where guests depended on something that is not simulated. Doubts are the failures that they can explain.

@@ -82,6 +82,11 @@ func (f *Found) profile() trial.Profile {
 	return f.of.With(f.Plan)
 }
 
+// commands returns the value of Record.Commands.
+func (f *Found) commands() []outcome.Command {
+	return private.Of(f.Scenario).CommandsOf(f.Scenario, f.Outcome)
+}
+
 func (f *Found) rank() int { return rank(f.Finding, f.profile().Processes) }
 
 // costly reports whether time stood still in the run that shows the finding. Most such

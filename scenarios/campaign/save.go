@@ -83,7 +83,7 @@ func (f *Found) Record() Record {
 		Version: 1, Scenario: f.Scenario.Name, Program: private.Of(f).Test, Package: f.Package, Tags: f.Tags, Finding: confirmed.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
 		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
 		PlanSum: sumOf(f.Plan), ShrinkRuns: f.Runs, Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
-		OnlyWithFaults: f.OnlyWithFaults, Commands: f.Scenario.Commands(), Images: f.Scenario.System.Digests(), Arguments: f.Arguments,
+		OnlyWithFaults: f.OnlyWithFaults, Commands: f.commands(), Images: f.Scenario.System.Digests(), Arguments: f.Arguments,
 		Settings: f.Outcome.Settings,
 	}
 }

@@ -95,5 +95,5 @@ func (f *Found) SavedIn(out string) bool {
 	original, _ := os.ReadFile(filepath.Join(dir, OriginalFile))
 	var old Record
 	return bytes.Equal(original, f.Original.JSON()) && readJSON(filepath.Join(dir, FindingFile), &old) == nil &&
-		reflect.DeepEqual(old.Commands, f.Scenario.Commands()) && reflect.DeepEqual(old.Images, f.Scenario.System.Digests())
+		reflect.DeepEqual(old.Commands, f.commands()) && reflect.DeepEqual(old.Images, f.Scenario.System.Digests())
 }

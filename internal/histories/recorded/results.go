@@ -66,3 +66,6 @@ func Items[T Property | Excused | NamedPath](list *[]T) []T {
 	}
 	return *list
 }
+
+// MaskedArguments has, by role, the start and the end of each secret in the text of its command and its variables.
+type MaskedArguments map[string][][2]int

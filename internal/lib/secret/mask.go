@@ -89,6 +89,25 @@ func (m *Mask) replace(b []byte) (masked []byte) {
 	return masked
 }
 
+// Spans returns where each secret in a text begins and ends.
+func (m *Mask) Spans(text string) (all [][2]int) {
+	m.search([]byte(text), func(at, n int, _ form) { all = append(all, [2]int{at, at + n}) })
+	return all
+}
+
+// Covers reports whether a text is another, or that with some secrets masked.
+func Covers(masked, text string) bool {
+	if len(masked) != len(text) || !IsMasked(masked) {
+		return masked == text
+	}
+	for i := range len(text) {
+		if masked[i] != text[i] && masked[i] != '*' {
+			return false
+		}
+	}
+	return true
+}
+
 // find returns the secrets of which b has the whole.
 func (m *Mask) find(b []byte) (all []string) {
 	m.search(b, func(_, n int, f form) {

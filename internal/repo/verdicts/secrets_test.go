@@ -145,7 +145,7 @@ func TestNoPasswordLeavesTheCommand(t *testing.T) {
 	project := pythonProject(t)
 	program := []string{
 		"--env", "DB_PASSWORD", "--env", "SENT", "--env", "API_TOKEN=Zq7written9Xk", "--",
-		python, "login.py", "db://app:Zq7url9Xk@db/x", "-Ddb.password=Zq7option9Xk",
+		python, "login.py", "db://app:Zq7url9Xk@db/x", "-Ddb.password=Zq7option9Xk", "Zq7bare9Xk",
 	}
 	hunt := offline("zoobreak", "hunt", "--clients=1", "--junit=junit.xml")
 	o := failIn(t, project, append(hunt, program...), "ZOOBREAK_SYSCALLS=calls.txt")
@@ -163,7 +163,7 @@ func TestNoPasswordLeavesTheCommand(t *testing.T) {
 
 const fileWithPasswords = `roles:
   - name: app
-    command: /usr/bin/python3 login.py db://app:Zq7url9Xk@db/x --password=Zq7option9Xk
+    command: /usr/bin/python3 login.py db://app:Zq7url9Xk@db/x --password=Zq7option9Xk Zq7bare9Xk
     env: {DB_PASSWORD: Zq7file9Xk, API_TOKEN: Zq7written9Xk, SENT: null}
 faults: {max: 0}
 `

@@ -49,6 +49,8 @@ type Scenario struct {
 	Startup Startup
 	View    *view.View  // see NewView
 	Secrets *secret.Set // nil without guests
+	// Arguments has the text of each role's command and variables, if the scenario is a file.
+	Arguments map[string]string
 
 	Session, Settle time.Duration
 	// Backoff is how much longer than usual a program may need after a long outage.

@@ -146,6 +146,7 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 	if w.sampler != nil {
 		out.Samples = w.sampler.Samples()
 	}
+	out.Masked = w.maskedArguments()
 	return maskOutcome(w.secrets.Mask(), out)
 }
 

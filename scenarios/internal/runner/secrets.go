@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -129,6 +130,20 @@ func loginsInSources(log *history.Log) (all []string) {
 	for _, f := range log.Facts {
 		if f.Guest != nil && f.Guest.Failure != nil && f.Guest.Failure.Test != nil {
 			all = append(all, secret.LoginsInSource(strings.Join(f.Guest.Failure.Test.Report, "\n"))...)
+		}
+	}
+	return all
+}
+
+// maskedArguments lets the process that saves a finding mask a login in a command, without being told that login.
+func (w *world) maskedArguments() recorded.MaskedArguments {
+	var all recorded.MaskedArguments
+	for _, role := range slices.Sorted(maps.Keys(w.scenario.Arguments)) {
+		if spans := w.secrets.Mask().Spans(w.scenario.Arguments[role]); spans != nil {
+			if all == nil {
+				all = recorded.MaskedArguments{}
+			}
+			all[role] = spans
 		}
 	}
 	return all
