@@ -11,16 +11,20 @@
 #   spring     examples/spring with the newest Spring Boot
 #   zookeeper  a naive and a correct recipe on the newest servers of Apache ZooKeeper
 #   readme     the README's Java test with the newest Java tools, and its scenario file with the newest Redis
+#   linux      a launcher script with the kernel and the uutils coreutils of Debian unstable, where only a tracer may change code
 #
 # It needs Go, git, unshare, ip, and micromamba for conda-forge. It installs the Java library into the local Maven repository.
+# The part linux needs Debian on amd64, with qemu-system-x86 and cpio. WITHOUT names a part to leave out.
 # Downloads stay in the caches of those tools. ENVS names a directory that keeps the environments, which then stop being the newest.
 # shellcheck disable=SC2329 # the parts are called by their names
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 # shellcheck source=scripts/projects.sh
 . "$root/scripts/projects.sh"
+# shellcheck source=scripts/debian.sh
+. "$root/scripts/debian.sh"
 
-all=(go pytest jupiter junit4 testng gradle spring zookeeper readme)
+all=(go pytest jupiter junit4 testng gradle spring zookeeper readme linux)
 artifacts=(
   org.junit.jupiter:junit-jupiter junit:junit org.testng:testng org.apache.maven.plugins:maven-surefire-plugin
   org.apache.curator:curator-framework org.apache.zookeeper:zookeeper io.dropwizard.metrics:metrics-core org.xerial.snappy:snappy-java
@@ -177,6 +181,21 @@ part_readme() {
   readme_tests TestMavenRunsTheREADME TestTheClusterOfTheREADME
 }
 
+# Ubuntu has uutils for its coreutils. The option is the default from Linux 7.1 on, which a distribution may change.
+part_linux() {
+  local options='console=ttyS0 loglevel=0 panic=-1 cryptomgr.notests proc_mem.force_override=ptrace'
+  fetch_lists amd64 unstable
+  with_dependencies linux-image-cloud-amd64 | grep -E '^linux-(image|binary)-[0-9]' | unpack "$PWD/linux"
+  with_dependencies busybox-static dash rust-coreutils | unpack "$PWD/machine"
+  CGO_ENABLED=0 go build -C "$root" -o "$PWD/machine/usr/bin/zoobreak" ./cmd/zoobreak
+  cp -r "$root/scripts/newest-linux/." machine
+  (cd machine && mkdir -p dev proc tmp && ln -s usr/lib64 . && find . | cpio --quiet -o -H newc -R 0:0) >initrd
+  timeout 1200 qemu-system-x86_64 -accel tcg -cpu max -m 2048 -nic none -display none -monitor none -serial stdio -no-reboot \
+    -kernel "$(find linux -name 'vmlinuz*' -type f -print -quit)" -initrd initrd -append "$options" </dev/null | tr -d '\r' >log
+  expect log '^took Linux' '^took .*uutils' '^doctor: exit code 0' '^broken: exit code 1' 'no answer to ruko' '^fixed: exit code 0'
+  took "$(sed -n 's/^took //p' log)"
+}
+
 [ $# -gt 0 ] || set -- "${all[@]}"
 for part; do
   [[ " ${all[*]} " == *" $part "* ]] || { echo "newest.sh: there is no part $part; the parts are ${all[*]}" >&2; exit 64; }
@@ -186,6 +205,7 @@ trap 'rm -rf "$work"' EXIT
 touch "$work/versions"
 results=() wrong=0
 for part; do
+  [ "$part" != "${WITHOUT:-}" ] || continue
   echo "== $part"
   began=$SECONDS result=ok
   # A subshell in a condition would ignore set -e.

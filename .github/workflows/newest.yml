@@ -1,4 +1,4 @@
-# Tries the newest releases of Go, Python, Java and their tools. It can fail without a change here, so no merge waits for it.
+# Tries the newest releases of Go, Python, Java, their tools and Linux. It can fail without a change here, so no merge waits for it.
 name: newest
 on:
   schedule:
@@ -20,4 +20,17 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - name: Allow the network namespaces in which real processes run
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: make newest
+      - run: make newest WITHOUT=linux
+  linux:
+    runs-on: ubuntu-latest
+    container: debian:stable # this part takes its packages from Debian
+    timeout-minutes: 45
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates cpio git make qemu-system-x86
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v5
+        with:
+          go-version: stable
+      - run: git config --global --add safe.directory "$PWD" && make newest NEWEST=linux

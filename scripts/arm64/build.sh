@@ -8,6 +8,8 @@
 set -euo pipefail
 here=$(dirname "$(realpath "$0")")
 PATH=$PATH:/usr/sbin:/sbin
+# shellcheck source=scripts/debian.sh
+. "$here/../debian.sh"
 
 packages=(base-files bash busybox-static coreutils dash diffutils findutils grep gzip hostname iproute2 libc-bin mawk mount netbase
   procps sed strace tar util-linux binutils gcc git libc6-dev musl-tools curl openssl
@@ -21,40 +23,6 @@ machine=$cache/$suite-$kernel-$(cksum <<<"${packages[*]}" | cut -d' ' -f1)
 fail() {
   echo "scripts/arm64/build.sh: $*" >&2
   exit 1
-}
-
-# arm_apt is apt-get with its own state, that of an arm64 system on which nothing is installed.
-arm_apt() {
-  apt-get -qq -c "$work/apt/no-hooks" -o APT::Architecture=arm64 -o APT::Architectures=arm64 -o APT::Install-Recommends=false \
-    -o Dir::Etc::SourceList="$work/apt/sources.list" -o Dir::Etc::SourceParts=/dev/null -o Dir::Cache="$work/apt" \
-    -o Dir::State="$work/apt" -o Dir::State::status=/dev/null -o Acquire::Languages=none -o Acquire::Retries=3 \
-    -o APT::Sandbox::User="$(id -un)" "$@"
-}
-
-fetch_lists() {
-  local mirror
-  # shellcheck disable=SC2016 # apt expands it
-  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Origin: Debian' 'Label: Debian' | sed -n 1p)
-  [[ $mirror ]] || fail 'apt knows no mirror of Debian: run apt-get update'
-  mkdir -p "$work"/apt/{lists,archives}/partial
-  echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $suite main" >"$work/apt/sources.list"
-  printf '#clear APT::Update::%s;\n' Post-Invoke Post-Invoke-Success >"$work/apt/no-hooks" # they would change the host's caches
-  arm_apt --error-on=any update
-}
-
-with_dependencies() { arm_apt --simulate install "$@" | awk '$1 == "Inst" { print $2 }'; }
-
-# unpack FOLDER extracts the packages that its input names. Their scripts would take minutes under emulation, so it runs none.
-unpack() {
-  local debs deb names
-  mapfile -t names
-  debs=$(mktemp -d "$work/debs.XXXXXX")
-  (cd "$debs" && arm_apt download "${names[@]}")
-  mkdir -p "$1"/usr/{bin,sbin,lib}
-  ln -s usr/{bin,sbin,lib} "$1/"
-  for deb in "$debs"/*.deb; do
-    dpkg-deb --fsys-tarfile "$deb" | tar -xC "$1" --keep-directory-symlink --exclude=./usr/share/{doc,man,locale}
-  done
 }
 
 # set_up_root does what the tests need of the packages' scripts, as far as the host can.
@@ -105,7 +73,7 @@ build() {
   work=$(mktemp -d "$cache/build.XXXXXX")
   trap 'rm -rf "$work"' EXIT
   mkdir "$work/machine"
-  fetch_lists
+  fetch_lists arm64 "$suite"
   with_dependencies "$kernel" | grep '^linux-image-[0-9]' | unpack "$work/linux"
   with_dependencies "${packages[@]}" | unpack "$work/root"
   set_up_root "$work/root"
