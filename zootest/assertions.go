@@ -28,16 +28,19 @@ type assertions struct {
 	failures       []outcome.Finding // of the current run: one for each time that poll has returned true
 	polled, quoted int               // how much of log the last poll has seen, and how much those failures have
 	opaque         bool              // this release of Go lacks a field that lineage reads
+
+	failedEarly bool   // the test, or one above it, had failed before the hunt
+	earlyLog    string // what they had logged by then
 }
 
-// watch begins to watch a test. What was logged before the hunt, or has failed a test above, belongs to no run.
+// watch begins to watch a test. What was logged before the hunt, or has failed a test above, belongs to no run of a worker.
 func watch(t *testing.T) *assertions {
 	lineage, err := gotest.Lineage(t) // refuseLostInputs has warned of the error
 	gotest.Watch(t, lineage)
 	a := &assertions{t: t, lineage: lineage, raceLog: raceLog(), opaque: err != nil}
 	a.passing = slices.DeleteFunc(slices.Clone(lineage), (*gotest.Test).Failed)
-	lineage[len(lineage)-1].TakeFailure()
-	a.takeLog()
+	a.failedEarly = lineage[len(lineage)-1].TakeFailure()
+	a.earlyLog = a.takeLog()
 	if a.raceLog != "" {
 		lineage[0].IgnoreRaces()
 	}

@@ -42,7 +42,7 @@ func (h *hunt) beClient() {
 	c.watchLog()
 	takeDropped()
 	cleanups := gotest.Begin(true)
-	c.link.Tell(goclient.Message{Ready: true})
+	c.link.Tell(goclient.Message{Ready: true, Failed: c.earlyFailure()})
 	greeting := (<-c.link.Orders()).Greeting
 	p := private.Of(&guest.Spec{}).Start(c.link, *greeting, h.program, c.report)
 	for o := range c.link.Orders() {
@@ -58,6 +58,14 @@ func (h *hunt) beClient() {
 			c.link.Tell(goclient.Message{Census: p.Census()})
 		}
 	}
+}
+
+// earlyFailure returns the failure of the code before Hunt, or nil. Each incarnation executes that code, so it is part of the run.
+func (c *client) earlyFailure() *goclient.Log {
+	if !c.failedEarly || !c.t.Failed() && os.Getenv(failedAboveEnv) != "" {
+		return nil
+	}
+	return &goclient.Log{Text: c.earlyLog}
 }
 
 // watchLog reports a failure in the instant in which it is logged, because the process may be killed in the next.

@@ -7,9 +7,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/internal/host/callsites/golang"
 	"github.com/zoobreak/zoobreak/internal/host/goclient"
+	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -18,8 +22,8 @@ import (
 // processesSetting is the name of that setting, and processesOption how a test gives it.
 const processesSetting, processesOption = "processes", `zootest.Setting("processes", "true")`
 
-// initialEnvironment is kept, because each client repeats what the test changes before its hunt.
-var initialEnvironment = os.Environ()
+// failedAboveEnv tells clients that a test above theirs has failed outside the simulation too, so that no run is to blame.
+const failedAboveEnv = "ZOOTEST_FAILED_ABOVE"
 
 // simulatedVariables are those that the simulated host has values of its own for, or that only tell one shell from another.
 var simulatedVariables = []string{"HOME", "PATH", "TMPDIR", "TZ", "PWD", "OLDPWD", "SHLVL", "_", "GOCOVERDIR"}
@@ -44,6 +48,25 @@ func runAsProcesses(s *scenarios.Scenario) {
 	private.Of(s).GoFailures = failuresOfClients
 }
 
+func passOnFailureAbove(t *testing.T, s *scenarios.Scenario) {
+	lineage, _ := gotest.Lineage(t) // refuseLostInputs warns of the error
+	if c := s.Roles[0].Command; slices.ContainsFunc(lineage, (*gotest.Test).Failed) {
+		c.Env = append(c.Env, failedAboveEnv+"=1")
+	}
+}
+
+// warnIfUnreadable says what clients that are processes lack if the simulator cannot read their goroutines.
+func (h *hunt) warnIfUnreadable() {
+	if !private.Of(h.scenario).HasGoProcesses() {
+		return
+	}
+	executable, _ := os.Executable() // the scenario is not admitted without one
+	if _, err := golang.Open(executable); err != nil {
+		const lost = "known defects of libraries have no names, and a restarted client has new temporary directories"
+		h.warn(regression.Warning(warnings.ToolchainLimit, processesSetting, "the test binary cannot be read, because %v: %s", err, lost))
+	}
+}
+
 // forwardedToClients leaves out the settings, so that a replay starts the same command as its hunt.
 func forwardedToClients() []string {
 	return slices.DeleteFunc(forwarded(), func(arg string) bool { return strings.HasPrefix(arg, "-zoobreak.") })
@@ -53,7 +76,7 @@ func clientEnvironment() (env []string) {
 	for _, entry := range initialEnvironment {
 		name, _, hasValue := strings.Cut(entry, "=")
 		isValid := hasValue && name != "" && !strings.ContainsAny(name, " \t\r\n\f")
-		if isValid && !slices.Contains(simulatedVariables, name) {
+		if isValid && !slices.Contains(simulatedVariables, carriedName(name)) {
 			env = append(env, entry)
 		}
 	}

@@ -116,7 +116,7 @@ func (h *hunt) dialsIn(next *secondHunt, seed scenarios.Seed) bool {
 		return false
 	}
 	plan.Faults, plan.Lasting = nil, nil // a dial that a fault holds up leaves no fact
-	pool := worker.NewPool(1, command(h.t.Name(), next.flags()...))
+	pool := newPool(1, command(h.t.Name(), next.flags()...))
 	defer pool.Close()
 	o, err := pool.RunFresh(worker.Request{Scenario: h.scenario.Name, Plan: plan.JSON(), History: true})
 	if err != nil || o.Setup != nil || o.History == nil {

@@ -8,7 +8,9 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // A worker executes the test up to its hunt, so it must start as this process did. Tests may change both of these later.
@@ -20,13 +22,20 @@ var (
 // huntDirEnv has the directory in which the test process has called Hunt, if that is not the package's.
 const huntDirEnv = "ZOOBREAK_HUNT_DIR"
 
+// newPool returns up to n workers.
+func newPool(n int, command func() *exec.Cmd) *worker.Pool {
+	p := worker.NewPool(n, command)
+	private.Of(p).Environment = initialEnvironment
+	return p
+}
+
 // command makes the command line of a worker: this test binary, with this test alone.
 func command(test string, flags ...string) func() *exec.Cmd {
 	args := slices.Concat(onlyTest(test), withFlags(forwarded(), flags))
-	dir := changedDir()
+	dir, changes := changedDir(), changedVariables()
 	return func() *exec.Cmd {
 		c := exec.Command(commandLine[0], args...)
-		c.Dir, c.Env = packageDir, []string{"PWD=" + packageDir, huntDirEnv + "=" + dir}
+		c.Dir, c.Env = packageDir, append([]string{"PWD=" + packageDir, huntDirEnv + "=" + dir}, changes...)
 		return c
 	}
 }

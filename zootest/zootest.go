@@ -102,6 +102,9 @@ func (w World) blueprint(t *testing.T, program func(p *Process), options []Optio
 		w.Servers, w.Clients, w.Apache = x.Ensemble, x.Clients, x.Apache
 		w.Session, w.Duration, w.Settle = x.Session, x.Duration, x.Settle
 		s := w.orDefault().scenario(t.Name(), program, asProcesses)
+		if asProcesses {
+			passOnFailureAbove(t, s)
+		}
 		return s, w.setUpZooKeeper(t, s, asProcesses)
 	}
 	b.scenario, err = b.rebuild(w.settings(asProcesses))
@@ -135,6 +138,7 @@ func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 		t.Fatalf("zootest: invalid world: %v", err)
 	}
 	if isClient {
+		adoptVariables()
 		blueprint{options: withProgram(options, program)}.withOptions(t, scenario(t.Name(), w.orDefault(), program)).beClient()
 	}
 	b, err := w.blueprint(t, program, options, false)
@@ -154,6 +158,7 @@ func HuntScenario(t *testing.T, s *scenarios.Scenario, options ...Option) {
 func (b blueprint) hunt(t *testing.T) {
 	t.Helper()
 	refuseLostInputs(t)
+	adoptVariables()
 	b.withOptions(t, b.scenario) // an invalid option fails here, at the caller's line
 	h := b.prepare(t, nil)
 	if os.Getenv(worker.Env) != "" {
@@ -186,9 +191,10 @@ func (h *hunt) carryOut() {
 	h.t.Helper()
 	h.admit()
 	h.warnOfFile()
+	h.warnIfUnreadable()
 	turn.Lock()
 	defer turn.Unlock()
-	h.pool = worker.NewPool(cmp.Or(h.settings.Workers, runtime.NumCPU()), h.logInputs(h.logRaces(command(h.t.Name(), h.second.flags()...))))
+	h.pool = newPool(cmp.Or(h.settings.Workers, runtime.NumCPU()), h.logInputs(h.logRaces(command(h.t.Name(), h.second.flags()...))))
 	defer h.pool.Close()
 	report := h.wantsReport()
 	h.completeTest()
@@ -234,6 +240,9 @@ func serve(t *testing.T, s *scenarios.Scenario) {
 	signal.Ignore(os.Interrupt) // who has started it winds down, and ends it then
 	if err := enterHuntDir(); err != nil {
 		t.Fatal("zootest: ", err)
+	}
+	if t.Failed() { // the pool reports the output of a worker that ends so
+		t.FailNow()
 	}
 	a := watch(t)
 	s.GuestChecks.Failed, s.AtEnd = a.poll, append(slices.Clip(s.AtEnd), a.warnOfPrograms)

@@ -19,6 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
+	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/traceback"
@@ -46,7 +47,7 @@ type child struct {
 	release  func()      // frees its lifeline
 }
 
-func start(cmd *exec.Cmd, way string, patience time.Duration) (*child, error) {
+func (p *Pool) start(cmd *exec.Cmd) (*child, error) {
 	inR, inW, err := os.Pipe()
 	if err != nil {
 		return nil, err
@@ -55,12 +56,10 @@ func start(cmd *exec.Cmd, way string, patience time.Duration) (*child, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &child{cmd: cmd, in: inW, out: outR, answers: json.NewDecoder(bufio.NewReaderSize(outR, 1<<16)), patience: patience}
-	// The last word on a variable wins: the user's on the collector, the command's on everything.
-	collector := []string{fmt.Sprintf("GOGC=%d", GCPercent), "GOMEMLIMIT=" + heapLimit}
-	cmd.Env = slices.Concat(collector, os.Environ(), []string{Env + "=" + way, "GODEBUG=" + guest.Godebug, "GOMAXPROCS=1"}, cmd.Env)
+	c := &child{cmd: cmd, in: inW, out: outR, answers: json.NewDecoder(bufio.NewReaderSize(outR, 1<<16)), patience: p.Patience}
+	cmd.Env = p.environment(cmd.Env)
 	cmd.Stderr = &c.stderr
-	give(cmd, way, inR, outW)
+	give(cmd, p.way, inR, outW)
 	c.release, err = lifeline.Start(cmd)
 	inR.Close()
 	outW.Close()
@@ -70,6 +69,22 @@ func start(cmd *exec.Cmd, way string, patience time.Duration) (*child, error) {
 		return nil, fmt.Errorf("worker: cannot start %s: %w", cmd.Path, err)
 	}
 	return c, nil
+}
+
+// environment returns that of a worker. The last entry of a variable wins: the user's on the collector, the command's on everything.
+func (p *Pool) environment(ofCommand []string) []string {
+	inherited := private.Of(p).Environment
+	if inherited == nil {
+		inherited = os.Environ()
+	}
+	godebug := guest.Godebug
+	for _, entry := range inherited {
+		if users, ok := strings.CutPrefix(entry, "GODEBUG="); ok && users != "" {
+			godebug = users + "," + guest.Godebug
+		}
+	}
+	collector := []string{fmt.Sprintf("GOGC=%d", GCPercent), "GOMEMLIMIT=" + heapLimit}
+	return slices.Concat(collector, inherited, []string{Env + "=" + p.way, "GODEBUG=" + godebug, "GOMAXPROCS=1"}, ofCommand)
 }
 
 // ask sends a request and waits for the outcome.

@@ -17,7 +17,7 @@ func (p *Pool) CoverageMetadata() ([]byte, error) {
 	defer os.RemoveAll(dir)
 	cmd := p.command()
 	cmd.Env = append(cmd.Env, "GOCOVERDIR="+dir)
-	c, err := start(cmd, p.way, p.Patience)
+	c, err := p.start(cmd)
 	if err != nil {
 		return nil, err
 	}

@@ -53,6 +53,8 @@ type poolPrivate = private.Field[poolParts]
 // poolParts has the runner of a pool, and the inputs of all its workers.
 type poolParts struct {
 	Lab *lab.Lab
+	// Environment, if set, is what workers inherit in place of the current one.
+	Environment []string
 
 	mu    sync.Mutex
 	paths pathSet

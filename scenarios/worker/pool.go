@@ -139,7 +139,7 @@ func (p *Pool) workerFor(o lab.Order) (c *child, giveBack func(*child), reused b
 	if c != nil {
 		return c, giveBack, true, nil
 	}
-	if c, err = start(p.command(), p.way, p.Patience); err != nil {
+	if c, err = p.start(p.command()); err != nil {
 		giveBack(nil)
 		return nil, nil, false, err
 	}

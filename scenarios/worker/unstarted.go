@@ -15,7 +15,7 @@ func (p *Pool) probe(deadline time.Time) (trial.Result, error) {
 	var stdout tail
 	cmd := p.command()
 	cmd.Stdout = &stdout
-	c, err := start(cmd, p.way, p.Patience)
+	c, err := p.start(cmd)
 	if err != nil {
 		return trial.Result{}, err
 	}

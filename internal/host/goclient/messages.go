@@ -17,7 +17,10 @@ const Env = "ZOOBREAK_GO_CLIENT"
 // CannotCross is the kind of set-up error with which a run ends if a client uses the memory of others.
 const CannotCross history.SetupKind = "needs-shared-memory"
 
-// Message is what a client tells the simulator. One field is set.
+// MissedHunt is the kind of set-up error with which a run ends if a client's test ends before it calls Hunt.
+const MissedHunt history.SetupKind = "hunt-not-reached"
+
+// Message is what a client tells the simulator. One field is set, except that Ready comes with Failed if the test has failed by then.
 type Message struct {
 	Ready    bool   `json:",omitempty"` // it waits for its Greeting
 	AsksTime bool   `json:",omitempty"` // it waits for an Order with Elapsed

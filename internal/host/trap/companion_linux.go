@@ -7,7 +7,6 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/golang"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
@@ -16,16 +15,29 @@ import (
 // noteDialer shows the companion who connects a socket. Unlike call sites, every run needs that: the checkers know the defects
 // of some libraries, and tell leaks apart by where they were dialed.
 func (t *thread) noteDialer(s *socket.Socket) {
-	g := t.host.guest
-	if g.config.Companion == nil {
-		return
+	if c := t.host.guest.config.Companion; c != nil {
+		c.Dials(s, t.goStack())
 	}
-	var stack []history.Site
-	if b, err := golang.Open(g.realFile(t.process.executable)); err == nil {
-		m := remote.Memory{}
-		_ = m.Visit(t.Thread, func() { stack = b.StackOf(&m, t.id) }) // without a stack, it counts as any other real process
+}
+
+// goStack returns that of the goroutine whose call the thread makes. It is empty if it cannot be read.
+func (t *thread) goStack() (stack goStack) {
+	if b := t.host.guest.goBinary(t.process.executable); b != nil {
+		var m remote.Memory
+		_ = m.Visit(t.Thread, func() { stack = b.Loaded(t.auxv).StackOf(&m, t.id) })
 	}
-	g.config.Companion.Dials(s, stack)
+	return stack
+}
+
+func (t *thread) auxv() []byte { return t.ProcFile("auxv") }
+
+// goBinary returns nil if the runtime of an executable cannot be read. Package zootest warns of that for its own.
+func (g *Guest) goBinary(executable string) *golang.Binary {
+	b, err := golang.Open(g.realFile(executable))
+	if err != nil || b.IsPIE && g.config.Rules.GoClientsNeedNonPIE {
+		return nil
+	}
+	return b
 }
 
 // The monitor thread of Go's runtime costs three calls whenever an idle program gets a message, which is a quarter of all. It has

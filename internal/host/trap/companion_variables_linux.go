@@ -54,8 +54,8 @@ func (h *host) withPlaceholders(executable string, env []string) []string {
 			late = append(late, entry)
 		}
 	}
-	b, err := golang.Open(h.guest.realFile(executable))
-	if err != nil || len(late) > mostVariables || len(strings.Join(late, "")) > variableSpace {
+	b := h.guest.goBinary(executable)
+	if b == nil || len(late) > mostVariables || len(strings.Join(late, "")) > variableSpace {
 		return env
 	}
 	h.lateVariables = &lateVariables{b, late}
@@ -70,7 +70,7 @@ func (t *thread) giveVariables() {
 	}
 	var m remote.Memory
 	given := false
-	err := m.Visit(t.Thread, func() { given = late.binary.ReplaceVariables(&m, len(placeholders), late.entries) })
+	err := m.Visit(t.Thread, func() { given = late.binary.Loaded(t.auxv).ReplaceVariables(&m, len(placeholders), late.entries) })
 	if err != nil {
 		t.host.guest.abort("cannot be given its environment, because "+err.Error(), "report this, with the release of Go")
 	}

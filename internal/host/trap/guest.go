@@ -39,6 +39,7 @@ type Guest struct {
 	conduct
 	script   scriptWatch
 	commands commandTally
+	setup    setup
 
 	background  []recorded.BackgroundCrash
 	dialedHosts []netip.Addr

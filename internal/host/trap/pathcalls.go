@@ -41,7 +41,7 @@ func (t *thread) openPath(a pathArg, flags, mode int) result {
 	case writes && t.readOnly(at):
 		return t.refuseChange(at, flags&syscall.O_CREAT != 0)
 	case changes:
-		return t.change(at, func() result { return t.openOnDisk(at, flags, mode) })
+		return t.change(at, func() result { return t.openOnDisk(at, t.prepareOpen(at, flags), mode) })
 	case at.real && !writes:
 		t.cost = realLookup
 		t.host.loads(at.name())
@@ -240,7 +240,7 @@ func modify(a pathArg, flags func(*thread) int, creates bool, do func(t *thread,
 
 func mkdir(a pathArg) func(*thread) result {
 	return modify(a, always(fs.AtNoFollow), true, func(t *thread, at location) syscall.Errno {
-		return at.mount.Mkdir(at.dir, at.path, t.permissions(t.int(a.index+1)))
+		return t.makeName(at, true, func() syscall.Errno { return at.mount.Mkdir(at.dir, at.path, t.permissions(t.int(a.index+1))) })
 	})
 }
 
@@ -254,7 +254,7 @@ func argument(i int) func(*thread) int   { return func(t *thread) int { return t
 
 func symlink(a pathArg) func(*thread) result {
 	return modify(a, always(fs.AtNoFollow), true, func(t *thread, at location) syscall.Errno {
-		return at.mount.Symlink(t.text(t.Args[0]), at.dir, at.path)
+		return t.makeName(at, false, func() syscall.Errno { return at.mount.Symlink(t.text(t.Args[0]), at.dir, at.path) })
 	})
 }
 
@@ -378,6 +378,6 @@ func link(a, b pathArg, flags func(*thread) int) func(*thread) result {
 		return t.locateWith(a, flags(t)&fs.AtEmptyPath|noFollow(flags(t)&fs.AtFollow != 0))
 	}
 	return twoPaths(source, b, func(t *thread, from, to location) syscall.Errno {
-		return to.mount.Link(from.dir, from.path, to.dir, to.path, flags(t))
+		return t.makeName(to, false, func() syscall.Errno { return to.mount.Link(from.dir, from.path, to.dir, to.path, flags(t)) })
 	})
 }

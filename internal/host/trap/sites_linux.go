@@ -35,7 +35,8 @@ func (h *host) probeStubs() *hotspot.Stubs {
 }
 
 func (t *thread) stopped() processes.Thread {
-	return processes.Thread{Thread: remote.Thread{ID: t.id, ExitWord: t.clearID}, Memory: t.Thread, Maps: func() []byte { return t.ProcFile("maps") }}
+	maps := func() []byte { return t.ProcFile("maps") }
+	return processes.Thread{Thread: remote.Thread{ID: t.id, ExitWord: t.clearID}, Memory: t.Thread, Maps: maps, Auxv: t.auxv}
 }
 
 // observe shows the collector a thread that has stopped in a call, and reports whether that call is to be handled. The calls of

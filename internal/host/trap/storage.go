@@ -81,7 +81,7 @@ func (g *Guest) fileSystem(at string) *fs.Disk {
 // forgetVolatile is called between incarnations.
 func (g *Guest) forgetVolatile() {
 	s, losses := &g.storage, g.config.Machine.Host.PowerLosses()
-	if g.config.Rules.TmpOutlivesPower {
+	if g.config.Rules.TmpOutlivesPower || g.keepsFiles() && losses != s.powerLosses {
 		delete(s.volatile, sharedDir)
 	} else if losses != s.powerLosses {
 		s.noteLoss()

@@ -212,7 +212,7 @@ var simulationArrows = []Arrow{
 	{"internal/host/goclient", to("history workloads internal/lib/rng internal/host/machine/record internal/host/trap/lines"), "writes declarations, and reads its plan's operations"},
 	{"sim/guest", to("internal/host/goclient internal/host/planned workloads"), "is also the front end of a client that is a real process"},
 	{"scenarios/internal/deployment", to("internal/host/goclient internal/host/callsites/goroutines"), "is the other end of such a client, and takes its census"},
-	{"zootest", to("internal/host/goclient internal/host/trap"), "is such a client, if this machine can run one"},
+	{"zootest", to("internal/host/goclient internal/host/trap internal/host/callsites/golang"), "is such a client, if this machine can run and read one"},
 	{"zootest", to("internal/host/callsites/goroutines"), "finds the file of a call site"},
 	{"sim/guest", to("sim/resource"), "a guest's counters are kept there"},
 	{"internal/host/machine", to("internal/host/machine/fs internal/host/machine/record internal/host/machine/socket"), "ties the parts of a host together"},

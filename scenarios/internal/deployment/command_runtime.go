@@ -41,6 +41,10 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	if l := d.options.Launcher; l != nil {
 		at.host, at.servers = "127.0.0.1", l.Servers(spec.Index)
 	}
+	if d.scenario.GoClients && spec.Index > 0 && !d.plan.Rules.GoClientsExpand { // its texts come from the user's shell
+		verbatim := *role.Command
+		verbatim.Verbatim, role.Command = true, &verbatim
+	}
 	p, err := programOf(role, at, d.plan.Rules.TimeZone, d.scenario.View)
 	if err != nil {
 		panic("deployment: a command that was admitted cannot run any more: " + err.Error())

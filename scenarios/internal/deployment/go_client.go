@@ -9,8 +9,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/goclient"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -21,8 +21,10 @@ import (
 // bubble does, so that a test has the same verdict either way: it gets no signal, and outlives its program for the census.
 type goClient struct {
 	commandGuest
-	d        *Deployment
-	greeting goclient.Greeting // of the latest incarnation
+	d          *Deployment
+	program    *program.Program
+	missedHunt bool              // see exited
+	greeting   goclient.Greeting // of the latest incarnation
 	goIncarnation
 }
 
@@ -43,11 +45,10 @@ type outgoing struct {
 }
 
 func (d *Deployment) addGoClient(spec guest.Spec, c trap.Config, servers []string) *goClient {
-	g := &goClient{d: d, greeting: goclient.Greeting{
+	g := &goClient{d: d, program: c.Program, greeting: goclient.Greeting{
 		Index: spec.Index, Name: spec.Name, Servers: servers, Hosts: spec.Clients, Seed: spec.Seed, Period: d.plan.Duration / history.Periods,
 	}}
-	c.Companion = g
-	c.Exited = func(supervisor.Exit) supervisor.Ruling { return supervisor.Ruling{Class: supervisor.Crash} }
+	c.Companion, c.Exited = g, g.exited
 	g.guest = trap.New(c)
 	d.goClients = append(d.goClients, g)
 	return g
@@ -85,11 +86,16 @@ func (g *goClient) greet() {
 // Hears implements trap.Companion.
 func (g *goClient) Hears(line string) bool {
 	m, isMessage := goclient.ParseMessage(line)
-	log := private.Of(g.d.log)
 	switch {
 	case !isMessage:
+	case m.Ready && g.missedHunt:
+		g.failWithoutHunt(nil)
 	case m.Ready:
 		g.ready = true
+		g.guest.EndSetup()
+		if m.Failed != nil && !g.d.plan.Rules.GoSetupUnchecked {
+			g.noteFailure(m.Failed)
+		}
 		g.greet()
 	case m.AsksTime:
 		now := time.Duration(g.d.now())
@@ -100,10 +106,9 @@ func (g *goClient) Hears(line string) bool {
 	case m.Panicked != "":
 		g.d.fail(&guest.PanicError{Process: g.greeting.Name, Stack: m.Panicked})
 	case m.Failed != nil:
-		log.FailedLogs = append(log.FailedLogs, m.Failed.Text)
-		g.guest.Record(record.Fact{Kind: history.TestFailed, Guest: &history.Guest{Since: g.d.now()}})
+		g.noteFailure(m.Failed)
 	case m.Raced != "":
-		log.RaceLog += m.Raced
+		private.Of(g.d.log).RaceLog += m.Raced
 	case m.Warning != nil:
 		g.d.world.Warn(*m.Warning)
 	case m.Refused != nil:
@@ -115,6 +120,12 @@ func (g *goClient) Hears(line string) bool {
 		g.census = m.Census
 	}
 	return isMessage
+}
+
+func (g *goClient) noteFailure(l *goclient.Log) {
+	log := private.Of(g.d.log)
+	log.FailedLogs = append(log.FailedLogs, l.Text)
+	g.guest.Record(record.Fact{Kind: history.TestFailed, Guest: &history.Guest{Since: g.d.now()}})
 }
 
 // Dials implements trap.Companion.

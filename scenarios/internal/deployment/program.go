@@ -27,7 +27,7 @@ func Program(r resolved.Role) (*program.Program, error) {
 func programOf(r resolved.Role, at place, timeZone string, v *view.View) (*program.Program, error) {
 	c := r.Command
 	t := program.Template{Args: c.Args, Env: c.Env, Dir: c.Dir, Files: c.Files, TimeZone: timeZone, Container: c.Containers.Of(at.instance)}
-	t.View = v
+	t.View, t.Verbatim = v, c.Verbatim
 	for i, p := range c.Patterns {
 		compiled, err := lines.NewPattern(p.Match, p.Declare)
 		if err != nil {

@@ -40,6 +40,7 @@ type Command struct {
 	Files     map[string]string
 	Patterns  []Pattern
 	Finish    bool
+	Verbatim  bool // ${NAME} in its texts is no variable
 
 	Containers container.Group
 }

@@ -2,7 +2,13 @@
 
 package golang
 
-import "github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+import (
+	"debug/elf"
+
+	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+)
+
+const relativeRelocation = uint64(elf.R_AARCH64_RELATIVE)
 
 // references returns the addresses that a function loads, stores or takes. Each is a page from adrp, and an offset in the next
 // instruction.

@@ -21,7 +21,9 @@ type Binary struct {
 	// Module is the path of its main module, and Main the file of its main function where it was built.
 	Module, Main string
 	IsTest       bool
+	IsPIE        bool // it is position-independent
 
+	entry        uint64 // like all addresses here, that in the file
 	table        *table
 	runtime      runtimeLayout
 	standardRoot string
@@ -78,52 +80,22 @@ func open(path string) (*Binary, error) {
 	if f.Machine != abi.ELFMachine {
 		return nil, errors.New("it is not for " + abi.Machine)
 	}
-	if f.Type != elf.ET_EXEC {
-		return nil, errors.New("it was built with -buildmode=pie")
-	}
 	b := &Binary{Module: build.Main.Path, IsTest: strings.HasSuffix(build.Path, ".test"), calls: map[uint64]call{}}
+	b.IsPIE, b.entry = f.Type == elf.ET_DYN, f.Entry
 	var m remote.Memory
-	if err := m.Visit(image{f}, func() { b.read(f, &m) }); err != nil {
+	x := &image{File: f}
+	if err := m.Visit(x, func() { b.read(x, &m) }); err != nil {
 		return nil, fmt.Errorf("the layout of %s is unknown: %w", build.GoVersion, err)
 	}
 	return b, nil
 }
 
-func (b *Binary) read(f *elf.File, m *remote.Memory) {
-	b.table = readTable(f)
+func (b *Binary) read(x *image, m *remote.Memory) {
+	x.readPointers()
+	b.table = readTable(x)
 	b.runtime = readRuntime(b.table, m)
 	b.standardRoot = strings.TrimSuffix(b.table.fileOf("runtime.main"), "runtime/proc.go")
 	b.Main = b.table.fileOf("main.main")
-}
-
-// image is an executable as it is loaded.
-type image struct{ *elf.File }
-
-// Read implements remote.Target. What the file lacks of a page is zero.
-func (f image) Read(address uint64, b []byte) (mapped bool) {
-	clear(b)
-	for _, p := range f.Progs {
-		from, to := max(address, p.Vaddr), min(address+uint64(len(b)), p.Vaddr+p.Filesz)
-		if p.Type == elf.PT_LOAD && from < to {
-			_, err := p.ReadAt(b[from-address:to-address], int64(from-p.Vaddr))
-			mapped = err == nil
-		}
-	}
-	return mapped
-}
-
-// Write implements remote.Target.
-func (image) Write(uint64, []byte) bool { return false }
-
-// WriteCode implements remote.Target.
-func (image) WriteCode(uint64, []byte) bool { return false }
-
-func contentOf(s *elf.Section) []byte {
-	data, err := s.Data()
-	if err != nil {
-		remote.Fail("its section %s cannot be read", s.Name)
-	}
-	return data
 }
 
 func u32(b []byte, at uint64) uint64 { return uint64(binary.LittleEndian.Uint32(b[at:])) }

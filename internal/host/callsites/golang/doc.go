@@ -14,5 +14,5 @@
 //
 // May import: history, internal/host/abi, and the packages goroutines and remote beside it.
 //
-// Start reading at: Open, then Binary.Goroutines.
+// Start reading at: Open, then Binary.Loaded and Process.Goroutines.
 package golang

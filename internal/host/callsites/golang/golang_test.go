@@ -4,6 +4,7 @@ package golang_test
 
 import (
 	"os"
+	"os/exec"
 	"runtime"
 	"slices"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/golang"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // self is the memory of this process. The test reads only goroutines that stay blocked.
@@ -27,6 +29,11 @@ func (s self) Read(address uint64, b []byte) bool {
 
 func (self) WriteCode(uint64, []byte) bool { return false }
 func (self) Write(uint64, []byte) bool     { return false }
+
+func auxv() []byte {
+	content, _ := os.ReadFile("/proc/self/auxv")
+	return content
+}
 
 //go:noinline
 func waitsInInlinedCall(c chan int, callers chan []uintptr) { inlined(c, callers) }
@@ -46,6 +53,7 @@ func TestAStackIsThatOfTheRuntime(t *testing.T) {
 	b, err := golang.Open(executable)
 	require.NoError(t, err)
 	require.True(t, b.IsTest)
+	t.Log("PIE:", b.IsPIE)
 	memory, err := os.Open("/proc/self/mem")
 	require.NoError(t, err)
 	defer memory.Close()
@@ -58,7 +66,7 @@ func TestAStackIsThatOfTheRuntime(t *testing.T) {
 	require.Eventually(t, func() bool {
 		var m remote.Memory
 		_ = m.Visit(self{memory}, func() { // the other goroutines move, which may end a visit
-			all := b.Goroutines(&m)
+			all := b.Loaded(auxv).Goroutines(&m)
 			waits := func(g golang.Goroutine) bool {
 				return g.State == "chan receive" && strings.HasSuffix(g.Stack[0].Function, ".generic[...]")
 			}
@@ -74,6 +82,14 @@ func TestAStackIsThatOfTheRuntime(t *testing.T) {
 		want, _ := frames.Next()
 		require.Equal(t, history.Site{Function: want.Function, File: want.File, Line: want.Line, Package: got.Package, Origin: history.InTest}, got)
 	}
+}
+
+// The flag of the linker alone saves compiling all packages again.
+func TestTheStacksOfAPIEAreRead(t *testing.T) {
+	slowtest.Mark(t)
+	output, err := exec.Command("go", "test", "-vet=off", "-count=1", "-ldflags=-buildmode=pie", "-v", "-run=^TestAStackIsThatOfTheRuntime$").CombinedOutput()
+	require.NoError(t, err, "%s", output)
+	require.Contains(t, string(output), "PIE: true")
 }
 
 func TestOtherFilesAreNoGoPrograms(t *testing.T) {

@@ -24,11 +24,11 @@ type Goroutine struct {
 const runnable, inSystemCall, waiting, preempted = 1, 3, 4, 9
 
 // saved yields the address and the state of each such goroutine.
-func (b *Binary) saved(m *remote.Memory) iter.Seq2[uint64, uint64] {
+func (b Process) saved(m *remote.Memory) iter.Seq2[uint64, uint64] {
 	const beingScanned = 0x1000
 	return func(yield func(g, state uint64) bool) {
-		list := m.U64(b.runtime.all)
-		for i := range m.U64(b.runtime.all + 8) {
+		list := m.U64(b.shift + b.runtime.all)
+		for i := range m.U64(b.shift + b.runtime.all + 8) {
 			g := m.U64(list + 8*i)
 			state := m.U32(g+b.runtime.status) &^ beingScanned
 			if slices.Contains([]uint64{runnable, inSystemCall, waiting, preempted}, state) && !yield(g, state) {
@@ -39,7 +39,7 @@ func (b *Binary) saved(m *remote.Memory) iter.Seq2[uint64, uint64] {
 }
 
 // Goroutines returns those of the program, sorted by id. It leaves out the runtime's own, and any that is in a raw system call.
-func (b *Binary) Goroutines(m *remote.Memory) (all []Goroutine) {
+func (b Process) Goroutines(m *remote.Memory) (all []Goroutine) {
 	for g, state := range b.saved(m) {
 		if x := b.goroutine(m, g, state); len(x.Stack) > 0 {
 			all = append(all, x)
@@ -50,7 +50,7 @@ func (b *Binary) Goroutines(m *remote.Memory) (all []Goroutine) {
 }
 
 // StackOf returns that of the goroutine whose system call a thread makes, or nil.
-func (b *Binary) StackOf(m *remote.Memory, thread int) []history.Site {
+func (b Process) StackOf(m *remote.Memory, thread int) []history.Site {
 	for g, state := range b.saved(m) {
 		if state == inSystemCall && m.U64(m.U64(g+b.runtime.thread)+b.runtime.threadID) == uint64(thread) {
 			return b.goroutine(m, g, state).Stack
@@ -66,7 +66,7 @@ var waits = map[string]string{
 // frame has the registers of a call. Only some processors have a link register.
 type frame struct{ sp, pc, link uint64 }
 
-func (b *Binary) goroutine(m *remote.Memory, g, state uint64) Goroutine {
+func (b Process) goroutine(m *remote.Memory, g, state uint64) Goroutine {
 	r := &b.runtime
 	x := Goroutine{ID: int(m.U64(g + r.id))}
 	f, top := frame{sp: m.U64(g + r.sp), pc: m.U64(g + r.pc), link: m.U64(g + r.link)}, m.U64(g+r.stackTop)
@@ -74,7 +74,7 @@ func (b *Binary) goroutine(m *remote.Memory, g, state uint64) Goroutine {
 		f = frame{sp: m.U64(g + r.syscallSP), pc: m.U64(g + r.syscallPC)}
 	}
 	for range remote.MaxFrames {
-		c := b.callBefore(f.pc)
+		c := b.callBefore(f.pc - b.shift)
 		for _, s := range c.sites {
 			x.State = cmp.Or(x.State, waits[s.Function])
 			if isShown(s) {

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"math"
 	"sort"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 )
@@ -28,35 +29,48 @@ const (
 	headerCount, headerNames, headerUnits, headerFiles, headerValues, headerFunctions = 8, 32, 40, 48, 56, 64
 )
 
-func readTable(f *elf.File) *table {
-	section := f.Section(".gopclntab")
-	if section == nil {
-		remote.Fail("it has no table of lines")
+// findTable returns the address of the table, and the bytes from there on. Before Go 1.26, that of a PIE is among the data that
+// the loader relocates, where an external linker leaves it no section of its own.
+func findTable(f *image) (address uint64, data []byte) {
+	for _, name := range []string{".gopclntab", ".data.rel.ro.gopclntab", ".data.rel.ro"} {
+		s := f.Section(name)
+		if s == nil {
+			continue
+		}
+		data = f.contentOf(s)
+		for at := uint64(0); at+headerFunctions < uint64(len(data)); at += pointerSize {
+			const pointerSizeField = 7
+			if u32(data, at) == tableMagic && data[at+4] == 0 && data[at+5] == 0 && data[at+pointerSizeField] == pointerSize {
+				return s.Addr + at, data[at:]
+			}
+		}
 	}
-	data := contentOf(section)
-	if u32(data, 0) != tableMagic {
-		remote.Fail("its table of lines has another format")
-	}
+	remote.Fail("it has no table of lines in a known format")
+	return 0, nil
+}
+
+func readTable(f *image) *table {
+	address, data := findTable(f)
 	from := func(field uint64) []byte { return data[u64(data, field):] }
 	t := &table{
 		names: from(headerNames), units: from(headerUnits), files: from(headerFiles), values: from(headerValues),
 		functions: from(headerFunctions), count: u64(data, headerCount), quantum: uint64(data[headerQuantum]),
 	}
-	module := moduleData(f, section.Addr, section.Addr+u64(data, headerNames))
+	module := moduleData(f, address, address+u64(data, headerNames))
 	const textField = 22 * 8 // after six slices and three addresses
 	t.text = u64(module, textField)
-	t.findInlineTrees(f, module[textField:], map[*elf.Section][]byte{section: data})
+	t.findInlineTrees(f, module[textField:])
 	return t
 }
 
 // moduleData returns the bytes from runtime.firstmoduledata on, which begins with the addresses of the table and of its names.
-func moduleData(f *elf.File, table, names uint64) []byte {
+func moduleData(f *image, table, names uint64) []byte {
 	beginning := binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(nil, table), names)
 	for _, s := range f.Sections {
 		if s.Type != elf.SHT_PROGBITS || s.Flags&elf.SHF_WRITE == 0 {
 			continue
 		}
-		data := contentOf(s)
+		data := f.contentOf(s)
 		if at := bytes.Index(data, beginning); at >= 0 {
 			return data[at:]
 		}
@@ -66,17 +80,18 @@ func moduleData(f *elf.File, table, names uint64) []byte {
 }
 
 // findInlineTrees tries the next fields of the module data, because releases differ in which has the address of those trees.
-func (t *table) findInlineTrees(f *elf.File, fields []byte, contents map[*elf.Section][]byte) {
+func (t *table) findInlineTrees(f *image, fields []byte) {
 	const candidates = 32
+	contents := map[*elf.Section][]byte{}
 	for i := range uint64(candidates) {
 		address := u64(fields, 8*i)
 		for _, s := range f.Sections {
-			isConstant := s.Type == elf.SHT_PROGBITS && s.Flags == elf.SHF_ALLOC
+			isConstant := s.Type == elf.SHT_PROGBITS && (s.Flags == elf.SHF_ALLOC || strings.HasPrefix(s.Name, ".data.rel.ro"))
 			if !isConstant || address < s.Addr || address >= s.Addr+s.Size {
 				continue
 			}
 			if contents[s] == nil {
-				contents[s] = contentOf(s)
+				contents[s] = f.contentOf(s)
 			}
 			t.inline = contents[s][address-s.Addr:]
 			if t.hasValidInlineTrees() {

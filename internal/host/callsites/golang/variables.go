@@ -9,9 +9,9 @@ import (
 
 // ReplaceVariables changes the runtime's copy of an environment that ends with some placeholders. The first of those become the
 // entries, whose text goes to the end of the last. It reports false if the runtime has not made its copy yet.
-func (b *Binary) ReplaceVariables(m *remote.Memory, placeholders int, entries []string) bool {
+func (b Process) ReplaceVariables(m *remote.Memory, placeholders int, entries []string) bool {
 	const stringSize = 16
-	list, count := m.U64(b.runtime.variables), m.U64(b.runtime.variables+8)
+	list, count := m.U64(b.shift+b.runtime.variables), m.U64(b.shift+b.runtime.variables+8)
 	if count == 0 {
 		return false
 	}

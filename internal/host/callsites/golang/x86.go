@@ -3,11 +3,14 @@
 package golang
 
 import (
+	"debug/elf"
 	"encoding/binary"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 )
+
+const relativeRelocation = uint64(elf.R_X86_64_RELATIVE)
 
 // references returns the addresses that a function seems to load, store or take. It decodes no other instruction, so some
 // may be wrong.

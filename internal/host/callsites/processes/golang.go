@@ -29,7 +29,8 @@ func IsUsersGo(file, dir string) bool {
 
 // goProgram is what a Process of Go has in place of a runtime and its libraries.
 type goProgram struct {
-	binary  *golang.Binary
+	file    *golang.Binary
+	binary  golang.Process // from the first visit on
 	tracker *goroutines.Tracker
 	looks   int
 	// wroteAt is the length of the history before the first write whose request the tracker has not seen, if hasWritten.
@@ -42,7 +43,7 @@ func (g *Guest) GoProcess(file, dir string) *Process {
 	b, _ := golang.Open(file) // IsUsersGo has opened it
 	tracker := goroutines.NewSharing(g.log, goroutines.ModuleAt(b.Module, dir), g.store)
 	g.trackers = append(g.trackers, tracker)
-	return &Process{Guest: g, golang: &goProgram{binary: b, tracker: tracker}}
+	return &Process{Guest: g, golang: &goProgram{file: b, tracker: tracker}}
 }
 
 // maxLooks bounds the cost of a program that stays busy. Its later requests have no call sites.
@@ -54,7 +55,13 @@ func (p *Process) visitGo(t Thread, read func(*goProgram)) {
 	if p.golang.looks > maxLooks {
 		return
 	}
-	if err := p.memory.Visit(t.Memory, func() { read(p.golang) }); err != nil && p.problem == "" {
+	err := p.memory.Visit(t.Memory, func() {
+		if x := p.golang; x.binary.Binary == nil {
+			x.binary = x.file.Loaded(t.Auxv)
+		}
+		read(p.golang)
+	})
+	if err != nil && p.problem == "" {
 		p.problem = err.Error()
 	}
 }

@@ -24,6 +24,7 @@ type Thread struct {
 	remote.Thread
 	Memory remote.Target
 	Maps   func() []byte // returns the content of /proc/PID/maps
+	Auxv   func() []byte // the same for /proc/PID/auxv
 }
 
 // runtime is what both readers can do.

@@ -69,6 +69,7 @@ type Template struct {
 	Patterns []lines.Pattern
 	TimeZone string     // the variable TZ, unless Env has it. Empty: UTC0, as stored plans expect.
 	View     *view.View // may be nil
+	Verbatim bool       // the texts come from a shell, so ${NAME} in them is no variable
 
 	Container *container.Spec // if set, it replaces Dir, and also Args if it has any
 }
@@ -108,6 +109,9 @@ func (t Template) For(variables map[string]string) (*Program, error) {
 	var pairs []string
 	for _, name := range slices.Sorted(maps.Keys(variables)) {
 		pairs = append(pairs, "${"+name+"}", variables[name])
+	}
+	if t.Verbatim {
+		pairs = nil
 	}
 	expand := strings.NewReplacer(pairs...).Replace
 	p := &Program{Patterns: t.Patterns, Container: t.Container, Account: account, View: t.View}
