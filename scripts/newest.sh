@@ -188,7 +188,7 @@ part_linux() {
   with_dependencies linux-image-cloud-amd64 | grep -E '^linux-(image|binary)-[0-9]' | unpack "$PWD/linux"
   with_dependencies busybox-static dash rust-coreutils | unpack "$PWD/machine"
   CGO_ENABLED=0 go build -C "$root" -o "$PWD/machine/usr/bin/zoobreak" ./cmd/zoobreak
-  cp -r "$root/scripts/newest-linux/." machine
+  cp -R "$root/scripts/newest-linux/." machine
   (cd machine && mkdir -p dev proc tmp && ln -s usr/lib64 . && find . | cpio --quiet -o -H newc -R 0:0) >initrd
   timeout 1200 qemu-system-x86_64 -accel tcg -cpu max -m 2048 -nic none -display none -monitor none -serial stdio -no-reboot \
     -kernel "$(find linux -name 'vmlinuz*' -type f -print -quit)" -initrd initrd -append "$options" </dev/null | tr -d '\r' >log
