@@ -162,7 +162,7 @@ var simulationArrows = []Arrow{
 	{"server", to("internal/zookeeper/zkdata"), "starts from Apache ZooKeeper's data"},
 	{"cmd/zoobreak", to("internal/zookeeper/zkdata"), "fsck recognizes Apache ZooKeeper's files"},
 	{"server", to("server/internal/properties"), "a reconfig rewrites the zoo.cfg"},
-	{"server/internal/properties", to("internal/lib/textfile"), "files come in several encodings"},
+	{"server/internal/properties", to("internal/lib/textfile golang.org/x/text"), "files come in several encodings"},
 	{"cmd/zoobreak", to("server server/zoocfg server/control server/faults"), "serve, and what tests ask of it"},
 	{"cmd/zoobreak", to("node/txnlog disk/osdisk"), "fsck reads a directory of this machine"},
 

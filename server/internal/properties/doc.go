@@ -5,7 +5,7 @@
 //
 // Does not own: what keys mean (package server/zoocfg).
 //
-// May import: internal/lib/textfile for encodings and line ends.
+// May import: internal/lib/textfile for encodings and line ends, and golang.org/x/text for Latin-1.
 //
 // Start reading at: Parse.
 package properties

@@ -7,6 +7,8 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
+	"golang.org/x/text/encoding/charmap"
+
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 )
 
@@ -29,11 +31,11 @@ const blanks = " \t\f"
 // the fallback for what is neither UTF-8 nor UTF-16, so that non-ASCII text means what the
 // author saw in the editor.
 func Parse(name string, data []byte) (File, error) {
-	text, err := textfile.Decode(data)
+	text, err := decode(data)
 	if err != nil {
 		return File{}, fmt.Errorf("%s: %w", name, err)
 	}
-	f := File{Lines: strings.Split(strings.TrimSuffix(toUTF8(text), "\n"), "\n")}
+	f := File{Lines: strings.Split(strings.TrimSuffix(string(text), "\n"), "\n")}
 	for i := 0; i < len(f.Lines); i++ {
 		line, last := logicalLine(f.Lines, i)
 		if line != "" {
@@ -48,15 +50,12 @@ func Parse(name string, data []byte) (File, error) {
 	return f, nil
 }
 
-func toUTF8(text []byte) string {
-	if utf8.Valid(text) {
-		return string(text)
+func decode(data []byte) ([]byte, error) {
+	text, err := textfile.Decode(data)
+	if err != nil || utf8.Valid(text) {
+		return text, err
 	}
-	latin1 := make([]rune, len(text))
-	for i, b := range text {
-		latin1[i] = rune(b)
-	}
-	return string(latin1)
+	return charmap.ISO8859_1.NewDecoder().Bytes(text)
 }
 
 // logicalLine joins line i with its continuations, and returns the index of the last one. The

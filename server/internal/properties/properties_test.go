@@ -23,6 +23,7 @@ func TestSyntax(t *testing.T) {
 		"# no \\\n! no\n\na=b #c": {entry("a", "b #c", 4, 4)},
 		`a=\u00e9\ud83d\ude00`:    {entry("a", "é😀", 1, 1)},
 		"a=\xe9":                  {entry("a", "é", 1, 1)},
+		"a=\x80\x9f\xa4\xff":      {entry("a", "\u0080\u009f¤ÿ", 1, 1)}, // not as in Windows-1252 or Latin-9
 		"\ufeffa=é":               {entry("a", "é", 1, 1)},
 		"\xff\xfea\x00=\x00b\x00": {entry("a", "b", 1, 1)},
 	} {
