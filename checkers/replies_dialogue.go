@@ -42,8 +42,11 @@ type ask struct {
 	of    *dialogue
 }
 
-// authenticates reports whether the request is about an identity. The reply to such a request has no zxid.
+// authenticates reports whether the request is about an identity.
 func (a *ask) authenticates() bool { return a.Op == wire.OpAuth || a.Op == wire.OpSASL }
+
+// getsNoZxid reports whether the reply to the request says nothing of the server's state.
+func (a *ask) getsNoZxid() bool { return a.authenticates() || !a.Op.Known() }
 
 // reply is a packet that answers, with the events that came before it.
 type reply struct {
@@ -79,7 +82,7 @@ func (c *court) listen() (all []*dialogue) {
 			all = append(all, d)
 		}
 		if f.Way == history.Sent {
-			d.sent(f)
+			d.sent(f, c.version)
 		} else {
 			c.got(d, f)
 		}
@@ -94,7 +97,7 @@ func (c *court) listen() (all []*dialogue) {
 	return all
 }
 
-func (d *dialogue) sent(f *history.Frame) {
+func (d *dialogue) sent(f *history.Frame, version wire.Version) {
 	if d.hello == nil {
 		if h, err := wire.DecodeConnectRequest(f.Bytes); err == nil {
 			d.hello, d.last, d.wantsReadOnly, d.again, d.shown = f, h.LastZxidSeen, h.ReadOnly, h.Session, h.Password
@@ -102,7 +105,7 @@ func (d *dialogue) sent(f *history.Frame) {
 		}
 		return
 	}
-	r, err := wire.DecodeRequest(f.Bytes)
+	r, err := version.DecodeRequest(f.Bytes)
 	if err != nil { // a malformed body is refused like a null path
 		r = wire.Request{Xid: r.Xid, Op: r.Op, Path: wire.NullString}
 	}
@@ -131,7 +134,7 @@ func (c *court) got(d *dialogue, f *history.Frame) {
 	if n := len(d.replies); n < len(d.asked) {
 		x.ask = d.asked[n]
 	}
-	if d.rest = nil; x.ask != nil && x.ask.authenticates() { // its reply has no zxid, so the notifications wait for one that has
+	if d.rest = nil; x.ask != nil && x.ask.getsNoZxid() { // the notifications wait for a reply that has one
 		x.notices, d.rest = nil, x.notices
 	}
 	d.replies = append(d.replies, x)

@@ -24,7 +24,7 @@ func (c *court) judgeReply(d *dialogue, x *reply) {
 	for _, ev := range fired {
 		d.expect = append(d.expect, expected{Event: ev})
 	}
-	if (x.ask.authenticates() || c.judgeEvents(d, x.notices, x)) && c.judgePlace(d, x) {
+	if (x.ask.getsNoZxid() || c.judgeEvents(d, x.notices, x)) && c.judgePlace(d, x) {
 		c.judgeBytes(d, x, want)
 	}
 }
@@ -75,7 +75,7 @@ const configNode = "/zookeeper/config"
 
 // judgePlace judges that the server was where the reply says, between request and reply.
 func (c *court) judgePlace(d *dialogue, x *reply) bool {
-	if x.ask.authenticates() {
+	if x.ask.getsNoZxid() {
 		return true
 	}
 	least, most := c.at(d.server, x.ask.frame.Seq).zxid, c.at(d.server, x.frame.Seq).most
@@ -94,9 +94,8 @@ func (c *court) judgeBytes(d *dialogue, x *reply, want model.Answer) {
 		c.judgeOwnConfig(d, x)
 		return
 	}
-	want.Xid, want.Zxid = x.xid, x.zxid
-	if x.ask.authenticates() {
-		want.Zxid = 0
+	if want.Xid = x.xid; !x.ask.getsNoZxid() {
+		want.Zxid = x.zxid
 	}
 	var e wire.Encoder
 	want.Encode(&e, x.ask.Op)

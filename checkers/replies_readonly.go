@@ -120,7 +120,7 @@ func (c *court) judgeShown(d *dialogue, v *model.Server) {
 	stamp := d.span.last()
 	for i := range d.replies {
 		x := &d.replies[i]
-		if !x.ask.authenticates() { // the beginning of an epoch is shown before it has a transaction
+		if !x.ask.getsNoZxid() { // the beginning of an epoch is shown before it has a transaction
 			if x.zxid != stamp && (x.zxid.Counter() != 0 || x.zxid < stamp) {
 				c.wrong(d, readOnlyRule, "zxid", []uint64{d.span.from, x.frame.Seq}, "its %s returned zxid %s at %s, but the server's log ends at %s", x.ask.Op, x.zxid, x.frame.At, stamp)
 				return

@@ -17,7 +17,7 @@ type heard struct {
 func (c *court) heard() (all []heard) {
 	for _, d := range c.dialogues {
 		for i := range d.replies {
-			if x := &d.replies[i]; x.ask != nil && !x.ask.authenticates() {
+			if x := &d.replies[i]; x.ask != nil && !x.ask.getsNoZxid() {
 				all = append(all, heard{d, x})
 			}
 		}

@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// Initial describes a ZooKeeper service before the run. A log has none if the service is an empty 3.8.0.
+// Initial describes a ZooKeeper service before the run. A log has none if its plan states no version, and the service is empty.
 type Initial struct {
 	Version wire.Version `json:"zookeeper,omitempty"`
 	// MaxSessions has the longest session timeout that each server grants, if the plan sets them.

@@ -119,7 +119,7 @@ func (n *Node) tellClient(c *client, x wire.Notification) {
 
 // hearRequest queues a request; what needs the ensemble is sent on at once, in order.
 func (n *Node) hearRequest(c *client, frame []byte) {
-	req, err := wire.DecodeRequest(frame)
+	req, err := n.cfg.Version.DecodeRequest(frame)
 	unreadable := errors.Is(err, wire.ErrNoHeader) || err != nil && (req.Op == wire.OpAuth || req.Op == wire.OpSASL)
 	forbidden := req.Op == wire.OpDeleteContainer && behaviors.Of(n.cfg.Version).ClosesOnDeleteContainer
 	if unreadable || forbidden {
@@ -133,6 +133,8 @@ func (n *Node) hearRequest(c *client, frame []byte) {
 		n.authenticate(c, q)
 	case req.Op == wire.OpSASL:
 		n.stepSASL(c, q)
+	case n.lacksLogin(c):
+		n.refuseAnonymous(c, q)
 	case n.readOnly.open() && needsLeader(req.Op):
 		q.done, q.reply = true, wire.Reply{Xid: req.Xid, Zxid: n.shown(), Err: wire.NotReadOnly}
 		n.enqueue(c, q)

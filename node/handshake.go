@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
@@ -29,7 +30,7 @@ func (n *Node) handshake(c *client, frame []byte) {
 		n.dropClient(c)
 		return
 	}
-	c.timeout, c.old = n.clampTimeout(req.TimeoutMillis), req.NoReadOnly
+	c.timeout, c.old = n.clampTimeout(req.TimeoutMillis), req.NoReadOnly && !behaviors.Of(n.cfg.Version).AlwaysSendsReadOnly
 	if req.Session == 0 {
 		n.clients.attach(c, n.freshSession())
 		if n.readOnly.open() && n.cfg.Bugs.Has(bugs.ReadOnlyLogs) {

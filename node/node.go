@@ -53,6 +53,7 @@ type Config struct {
 	SASL          bool        // ACLs may use the scheme sasl
 	SASLUsers     *sasl.Users // nil: no client can authenticate with SASL
 	SASLSuperUser string      // the SASL user whom ACLs do not restrict; empty: nobody
+	LoginSchemes  []string    // a client needs an identity of one of these schemes; empty: it needs none
 
 	Standalone      bool          // Ensemble is this server alone, and there is no ensemble to join
 	ExtendedTypes   bool          // TTL nodes may be made

@@ -62,7 +62,8 @@ func (n *Node) answer(c *client, op wire.OpCode, r wire.Reply) {
 		n.sayTo(c, said{event: &c.late[i]})
 	}
 	c.late = nil
-	c.last = c.last || op == wire.OpCloseSession && r.Err == wire.OK || !op.Known() || r.Err == wire.AuthFailed
+	isRefused := r.Err == wire.AuthFailed || r.Err == wire.SessionClosedRequireSaslAuth
+	c.last = c.last || op == wire.OpCloseSession && r.Err == wire.OK || !op.Known() || isRefused
 }
 
 // reading is a read being carried out, with who asks and what it will be answered.
@@ -119,7 +120,7 @@ func (x *reading) do(req *wire.Request) {
 	}
 }
 
-// exists needs READ from 3.9 on (ZOOKEEPER-2590), and no permission in 3.8.0.
+// exists needs READ from 3.8.4 and 3.9.2 on (ZOOKEEPER-2590), and no permission before.
 func (x *reading) exists(req *wire.Request) {
 	if strings.IndexByte(string(req.Path), 0) >= 0 {
 		x.reply.Err = wire.BadArguments

@@ -26,7 +26,7 @@ func (n *Node) stepSASL(c *client, q pending) {
 	reply, user, err := c.sasl.Step(q.req.Data)
 	switch q.reply.Data = reply; {
 	case err != nil:
-		q.reply.Err, c.deaf = wire.AuthFailed, true
+		q.reply.Err, c.deaf = n.saslFailure(), true
 	case user != "":
 		c.who = n.policy.WithSASLUser(c.who, user)
 	}

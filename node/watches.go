@@ -8,8 +8,8 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// fireWatches notifies the watchers of what the last applied transaction changed. A client that may
-// not read a node gets no event for it (ZOOKEEPER-4799), but its watch is used up.
+// fireWatches notifies the watchers of what the last applied transaction changed. From 3.8.4 and 3.9.2 on,
+// a client that may not read a node gets no event for it (ZOOKEEPER-4799), but its watch is used up.
 func (n *Node) fireWatches(changes []tree.Change) {
 	if n.readOnly.open() {
 		return // who reads here has been shown what comes only now
@@ -18,7 +18,7 @@ func (n *Node) fireWatches(changes []tree.Change) {
 		for _, ev := range n.watches.Fire(c) {
 			cl := n.client(Conn(ev.Watcher))
 			// The event names the path: that a node exists is what READ on it hides (Z62).
-			everybody := n.cfg.Bugs.Has(bugs.EventsForEverybody)
+			everybody := n.cfg.Bugs.Has(bugs.EventsForEverybody) || behaviors.Of(n.cfg.Version).EventsIgnoreACL
 			if cl != nil && (everybody || n.policy.Allowed(ev.ACL, wire.PermRead, cl.who)) {
 				n.tellClient(cl, wire.Notification{Zxid: n.cfg.Version.EventZxid(n.tree.Last()), Type: ev.Type, Path: ev.Path})
 			}

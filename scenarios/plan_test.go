@@ -207,7 +207,7 @@ func TestImpossiblePlansAreNamed(t *testing.T) {
 		{`"client": 1`, `"client": 0`, `plan: ops[0]: client is 0; the plan has clients 1 to 3`},
 		{`"do": "set"`, `"do": "sett"`, `plan: ops[0]: do is "sett"; it must be create, ephemeral, sequential, set, delete, get, sync, reconfig or lock, or send, resend, auth, move, close or forget`},
 		{`"path": "/key-0"`, `"path": "key-0"`, `plan: ops[0]: path is "key-0"; it must be absolute and not the root`},
-		{"\n}\n", "\n}\n{}\n", `plan: line 32: invalid character '{' after top-level value`},
+		{"\n}\n", "\n}\n{}\n", `plan: line 35: invalid character '{' after top-level value`},
 		{"\n}\n", "\n", `unexpected end of JSON input`},
 	} {
 		_, err := scenarios.ParsePlan(edited(t, c.old, c.new))

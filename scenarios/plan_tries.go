@@ -115,11 +115,13 @@ func (s *Scenario) drawObserving(t planner.Try) *Plan {
 
 // drawFor draws a plan whose faults are for the scenario's own service, or for the ZooKeeper beside that.
 func (s *Scenario) drawFor(t planner.Try, ofEnsemble bool, faults func(*patterns.System) patterns.Drawn) *Plan {
-	return s.drawWith(t.Seed, Engine, func(s *Scenario, kind systemKind, p *Plan) patterns.Drawn {
+	p := s.drawWith(t.Seed, Engine, func(s *Scenario, kind systemKind, p *Plan) patterns.Drawn {
 		system := s.systemFor(p, kind, t.Seed, ofEnsemble)
 		system.Seen, p.EarlyRoles = t.Aim, s.rolesWithoutZooKeeper(t.Cluster)
 		return faults(system)
 	})
+	s.stateVersion(p)
+	return p
 }
 
 func (s *Scenario) systemFor(p *Plan, kind systemKind, seed uint64, ofEnsemble bool) *patterns.System {

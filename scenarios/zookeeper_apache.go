@@ -166,7 +166,7 @@ func (h apacheHooks) admit(p *Plan) error {
 		return errors.New("knobs: Apache's servers have only the knobs window, retransmission, connect, snapshot_every, commit_log and container_check")
 	case h.sweep:
 		return p.Modes.admitToSweep()
-	case p.Modes != Modes{}:
+	case p.Modes.chosen() != Modes{}:
 		return errors.New("modes: Apache's servers have them only in apache-sweep")
 	}
 	return nil

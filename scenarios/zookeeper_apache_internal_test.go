@@ -105,6 +105,7 @@ func TestASeedKeepsItsPlanOnApache(t *testing.T) {
 		p := onApache.Draw(seed)
 		p.TimeZone, p.LeanJVM = "", false // only plans with real processes have these
 		builtIn := world().Draw(seed)
+		builtIn.Modes.ZooKeeper = "" // Apache's servers are the release that is installed
 		builtIn.Faults = slices.DeleteFunc(builtIn.Faults, func(c fault.Clause) bool {
 			return c.Kind == fault.Stall && c.On == fault.OnOutdated // only the built-in servers have stages
 		})
@@ -120,7 +121,7 @@ func TestWhatApachesServersCannotDoIsRefused(t *testing.T) {
 
 	p := apacheOnBuiltIn().Draw(1)
 	require.NoError(t, apacheHooks{}.admit(p))
-	p.Modes.ReadOnly = true
+	p.Modes = Modes{ReadOnly: true}
 	require.ErrorContains(t, apacheHooks{}.admit(p), "only in apache-sweep")
 	require.NoError(t, apacheHooks{sweep: true}.admit(p))
 	p.Modes.Quotas = true

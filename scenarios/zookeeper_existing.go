@@ -21,6 +21,9 @@ func (p *Plan) localServer() sim.Boot {
 	}
 	w := World{Servers: []string{sim.ServerHost(1)}, hasCommands: true, hasTTLNodes: true, answersWords: true, longestSession: deploy.MaxSession}
 	w.Modes.Standalone = true
+	if !p.Modes.ZooKeeper.IsLegacy() { // the server of those plans ignored their version
+		w.Modes.ZooKeeper = p.Modes.ZooKeeper
+	}
 	boot := bootServer(w, 1)
 	return func(env sim.Env, now clock.Now) (sim.Server, error) {
 		env.Evidence = func(history.Fact) {}

@@ -58,8 +58,11 @@ type serverSetting struct {
 }
 
 func (s *Scenario) serverSettings(p *Plan) []serverSetting {
-	k, m := p.Knobs, p.Modes
-	var ofSweep, ofReconfig serverSort
+	k, m := p.Knobs, p.Modes.chosen()
+	var ofSweep, ofReconfig, ofLocal serverSort
+	if p.LocalServer {
+		ofLocal = withoutEnsemble
+	}
 	if h, _ := s.service().hooks.(apacheHooks); h.sweep {
 		ofSweep = apacheServers
 	}
@@ -82,7 +85,7 @@ func (s *Scenario) serverSettings(p *Plan) []serverSetting {
 		{"modes.local_sessions", m.LocalSessions, withModes}, {"modes.upgrade_sessions", m.UpgradeSessions, withModes},
 		{"modes.quotas", m.Quotas, guestsServers | rawServers}, {"modes.reconfig", m.Reconfig, rawServers | ofSweep | ofReconfig},
 		{"modes.growing", m.Growing, rawServers}, {"modes.identities", m.Identities, rawServers},
-		{"modes.standalone", m.Standalone, builtInServers}, {"modes.zookeeper", m.ZooKeeper != "", builtInServers | ofSweep},
+		{"modes.standalone", m.Standalone, builtInServers}, {"modes.zookeeper", m.ZooKeeper != "", builtInServers | ofSweep | ofLocal},
 	}
 }
 

@@ -62,8 +62,31 @@ func TestZooKeeper310RaisesNoFalsePositive(t *testing.T) {
 	}
 }
 
+func TestEarlyReleasesRaiseNoFalsePositive(t *testing.T) {
+	t.Parallel()
+	for _, version := range []wire.Version{"3.8.0", "3.9.0"} {
+		for _, s := range []*scenarios.Scenario{scenarios.Wire(), scenarios.Calls()} {
+			s.UseZooKeeper(version)
+			for seed := uint64(1); seed <= howMany(20); seed++ {
+				p := s.Draw(seed)
+				require.Empty(t, signatures(s, p, mustRun(t, s, p, scenarios.Options{History: true}).History), "%s on %s, seed %d", s.Name, version, seed)
+			}
+		}
+	}
+}
+
+func TestNewPlansStateOneRelease(t *testing.T) {
+	for asked, want := range map[wire.Version]wire.Version{"": "3.8.6", "3.8": "3.8.6", "3.8.0": "3.8.0-apache", "3.9": "3.9.5"} {
+		s := scenarios.Calls()
+		s.UseZooKeeper(asked)
+		stored, err := scenarios.ParsePlan(s.Draw(1).JSON())
+		require.NoError(t, err)
+		require.Equal(t, want, stored.Modes.ZooKeeper)
+	}
+}
+
 func TestTheSettingChoosesTheVersionOfBuiltInServersOnly(t *testing.T) {
-	for onApache, want := range map[bool]wire.Version{false: wire.Version310, true: ""} {
+	for onApache, want := range map[bool]wire.Version{false: "3.10.0", true: wire.DefaultVersion} {
 		s := scenarios.Calls()
 		asked := settings.Settings{ZooKeeperVersion: wire.Version310, Apache: onApache}
 		require.NoError(t, private.Of(s).Apply(s, settings.Resolved{Settings: asked}))

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -27,7 +28,7 @@ type Modes struct {
 	// Identities turns on SASL and the ACL scheme x509. All clients but the first have a certificate.
 	Identities bool `json:"identities,omitempty"`
 	// Shrinking keeps these two.
-	ZooKeeper wire.Version `json:"zookeeper,omitempty"` // the release that the servers behave like; empty is 3.8.0. In apache-sweep, if set, that of their first incarnations
+	ZooKeeper wire.Version `json:"zookeeper,omitempty"` // the release that the servers behave like; empty is Debian's 3.8.0. In apache-sweep, if set, that of their first incarnations
 	Import    string       `json:"import,omitempty"`    // hash of the znodes that the run starts from; see Scenario.StartFrom
 }
 
@@ -59,6 +60,24 @@ type Write struct {
 
 // UseZooKeeper makes the servers of every plan that is drawn behave like a ZooKeeper release.
 func (s *Scenario) UseZooKeeper(v wire.Version) { s.alsoFix(func(p *Plan) { p.Modes.ZooKeeper = v }) }
+
+// stateVersion gives a new plan with built-in servers the name of one release, so that it replays alike when the default changes.
+func (s *Scenario) stateVersion(p *Plan) {
+	if s.serverSort(p)&builtInServers == 0 && !p.LocalServer {
+		return
+	}
+	if v, err := wire.ParseVersion(string(p.Modes.ZooKeeper)); err == nil { // admitModes reports an invalid one
+		p.Modes.ZooKeeper = cmp.Or(v, wire.DefaultVersion)
+	}
+}
+
+// chosen returns the modes without the default version, which a plan states although its test has not asked for it.
+func (m Modes) chosen() Modes {
+	if m.ZooKeeper == wire.DefaultVersion {
+		m.ZooKeeper = ""
+	}
+	return m
+}
 
 // StartFrom makes every run start with the nodes, which must be as tree.Build wants them.
 //
@@ -96,8 +115,8 @@ func (s *Scenario) initialOf(p *Plan) *history.Initial {
 // admitModes refuses a plan that would not replay, because it ran on other imported data.
 func (s *Scenario) admitModes(m Modes) error {
 	switch v, err := wire.ParseVersion(string(m.ZooKeeper)); {
-	case err != nil || v != m.ZooKeeper:
-		return fmt.Errorf("modes.zookeeper is %q; it must be %s, %s or %s", m.ZooKeeper, wire.Version38, wire.Version39, wire.Version310)
+	case err != nil || v != m.ZooKeeper && !m.ZooKeeper.IsLegacy():
+		return fmt.Errorf("modes.zookeeper is %q; it must be a known release, such as %s", m.ZooKeeper, wire.DefaultVersion)
 	case m.Import == "":
 	case s.initial == nil:
 		return fmt.Errorf("modes.import: the plan starts from imported znodes, and scenario %s imports none", s.Name)

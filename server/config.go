@@ -60,11 +60,17 @@ type Config struct {
 	SuperSubject    string        // of the certificate of who is, too, as ACLs of x509 name it
 	ContainerCheck  time.Duration // between looks for containers and TTL nodes that are due
 
-	Version wire.Version // which ZooKeeper release to behave like
+	Version wire.Version // which ZooKeeper release to behave like; empty: wire.DefaultVersion
 
 	// Import is a dataDir of Apache ZooKeeper. A server without data starts from its znodes, and
 	// never writes to it. ImportLog is that ZooKeeper's dataLogDir, if it has one.
+	// Either may be None.
 	Import, ImportLog string
+	// ApacheLogDir is the dataLogDir of a zoo.cfg. The server only looks there for data that it has not imported.
+	ApacheLogDir string
+
+	// LoginSchemes requires each client to authenticate with one of these schemes, such as "digest" or "sasl".
+	LoginSchemes []string
 
 	// SASL with DIGEST-MD5. zoocfg.ReadJAAS reads the users from a JAAS file.
 	SASLUsers     map[string]string // passwords by user name; nil: no client can authenticate
@@ -99,7 +105,7 @@ func (c Config) complete() (_ Config, err error) {
 	if c.Version, err = wire.ParseVersion(string(c.Version)); err != nil {
 		return c, fmt.Errorf("server: %w", err)
 	}
-	c.Tick = cmp.Or(c.Tick, 2*time.Second)
+	c.Version, c.Tick = cmp.Or(c.Version, wire.DefaultVersion), cmp.Or(c.Tick, 2*time.Second)
 	c.InitLimit, c.SyncLimit = cmp.Or(c.InitLimit, 10), cmp.Or(c.SyncLimit, 5)
 	c.MinSession, c.MaxSession = cmp.Or(c.MinSession, 2*c.Tick), cmp.Or(c.MaxSession, 20*c.Tick)
 	c.SnapEvery, c.PreallocKiB = cmp.Or(c.SnapEvery, 100_000), cmp.Or(c.PreallocKiB, 1024)
@@ -165,6 +171,6 @@ func (c *Config) nodeConfig() node.Config {
 		Version: c.Version, SASL: c.SASLScheme || c.SASLUsers != nil, SASLUsers: sasl.NewUsers(c.SASLUsers), SASLSuperUser: c.SASLSuperUser,
 		Life:     uint16(rand.Uint32()),
 		ReadOnly: c.ReadOnly, LocalSessions: c.LocalSessions, UpgradeSessions: c.UpgradeSessions, NeverUsed: c.NeverUsed,
-		MultiReadOps: c.MultiReadOps, MultiReadBytes: c.MultiReadBytes,
+		MultiReadOps: c.MultiReadOps, MultiReadBytes: c.MultiReadBytes, LoginSchemes: c.LoginSchemes,
 	}
 }

@@ -73,7 +73,7 @@ func requireAnswers(t *testing.T, want []conformance.Step, sockets *memnet.Netwo
 }
 
 func TestAServedProcessAnswersAsRecorded(t *testing.T) {
-	for _, name := range []string{"hand.jsonl", "fuzz-1.jsonl"} {
+	for _, name := range []string{"3.8.6/hand.jsonl", "fuzz-1.jsonl"} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				r, sockets := recording(t, name), memnet.New()
@@ -81,6 +81,17 @@ func TestAServedProcessAnswersAsRecorded(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The recording is of Debian's 3.8.0, which has the fix of ZOOKEEPER-4799. Apache's own differs from it in the same step.
+func TestVersion380SendsEventsOfUnreadableNodes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r, sockets := recording(t, "hand.jsonl"), memnet.New()
+		r.Options = append(r.Options, "zookeeperVersion=3.8.0")
+		found := differences(t, r.Steps, sockets, start(t, recorded(t, r, sockets)))
+		require.Len(t, found, 1)
+		require.Equal(t, `setData /acl/wo data="w" v=-1`, found[0].Want.Desc)
+	})
 }
 
 // serverInMode starts three servers with the settings of a recording, and returns the leader or a follower.
@@ -110,7 +121,7 @@ func TestAnEnsembleAnswersAsRecorded(t *testing.T) {
 	for _, mode := range []string{"follower", "leader"} {
 		t.Run(mode, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				r, sockets := recording(t, "hand-ensemble.jsonl"), memnet.New()
+				r, sockets := recording(t, "3.8.6/hand-ensemble.jsonl"), memnet.New()
 				if mode == "leader" {
 					i := slices.IndexFunc(r.Steps, func(s conformance.Step) bool { return s.Desc == "srvr" })
 					require.Equal(t, 5, r.Steps[i].N)

@@ -74,7 +74,7 @@ func portOf(addr string) string {
 
 // writeDynamic writes the members to a file of their own, whose name ends in the version,
 // and lets the zoo.cfg name it in place of what it says of members itself. The first time
-// the zoo.cfg as it was is kept.
+// the zoo.cfg as it was is kept. New files get its mode and owner, since it may hold secrets.
 func writeDynamic(file string, c *quorum.Config, own quorum.Member) error {
 	file, err := filepath.Abs(file)
 	if err != nil {
@@ -84,8 +84,12 @@ func writeDynamic(file string, c *quorum.Config, own quorum.Member) error {
 	if err != nil {
 		return err
 	}
+	like, err := os.Stat(file)
+	if err != nil {
+		return err
+	}
 	dynamic := file + ".dynamic." + strconv.FormatUint(uint64(c.Version), 16)
-	if err := replaceFile(dynamic, c.Lines()); err != nil {
+	if err := replaceFile(dynamic, c.Lines(), like); err != nil {
 		return err
 	}
 	parsed, err := properties.Parse(file, was)
@@ -97,11 +101,11 @@ func writeDynamic(file string, c *quorum.Config, own quorum.Member) error {
 		return nil
 	}
 	if _, err := os.Stat(file + ".bak"); errors.Is(err, fs.ErrNotExist) {
-		if err := replaceFile(file+".bak", string(was)); err != nil {
+		if err := replaceFile(file+".bak", string(was), like); err != nil {
 			return err
 		}
 	}
-	return replaceFile(file, now)
+	return replaceFile(file, now, like)
 }
 
 // withDynamic returns a zoo.cfg that names the dynamic file instead of the members. A client
@@ -129,19 +133,4 @@ func withDynamic(cfg properties.File, dynamic string, own quorum.Member) string 
 func namesHost(address string) bool {
 	host, _, _ := stdnet.SplitHostPort(address)
 	return host != "" && !stdnet.ParseIP(host).IsUnspecified()
-}
-
-// replaceFile writes a file whole, or not at all.
-func replaceFile(name, text string) error {
-	f, err := os.CreateTemp(filepath.Dir(name), filepath.Base(name)+".tmp-*")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(f.Name())
-	_, err = f.WriteString(text)
-	err = errors.Join(err, f.Chmod(0o644), f.Sync(), f.Close())
-	if err != nil {
-		return err
-	}
-	return os.Rename(f.Name(), name)
 }

@@ -5,7 +5,7 @@ import "github.com/zoobreak/zoobreak/node/txnlog"
 // files is how the disk is used.
 func (c *Config) files() txnlog.Config {
 	files := txnlog.Config{KeepSnapshots: c.KeepSnapshots, Preallocate: int64(c.PreallocKiB) << 10}
-	if c.Import != "" {
+	if c.imports() {
 		files.Seed = importer{c}
 	}
 	return files

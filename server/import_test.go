@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"log/slog"
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/go-zookeeper/zk"
@@ -62,12 +63,51 @@ func TestAnEnsembleImports(t *testing.T) {
 	}
 }
 
-func TestZooKeepersFilesAreNotIgnoredSilently(t *testing.T) {
-	t.Parallel()
+func copyOfApacheData(t *testing.T) string {
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, os.DirFS(apacheData)))
-	require.Contains(t, session(t, server.Config{Dir: dir}, func(*zk.Conn) {}), "these are files of Apache ZooKeeper, and they are ignored")
+	return dir
+}
+
+func requireApp(t *testing.T, want bool) func(*zk.Conn) {
+	return func(c *zk.Conn) {
+		found, _, err := c.Exists("/app")
+		require.NoError(t, err)
+		require.Equal(t, want, found)
+	}
+}
+
+func TestAServerStartsEmptyOnApachesDataOnlyIfTold(t *testing.T) {
+	t.Parallel()
+	dir := copyOfApacheData(t)
+	for _, cfg := range []server.Config{{Dir: dir}, {Dir: t.TempDir(), ApacheLogDir: dir}} {
+		cfg.Client = "127.0.0.1:0"
+		_, err := server.Start(cfg)
+		require.ErrorAs(t, err, new(*server.ApacheDataError))
+		require.NoDirExists(t, server.FilesDir(cfg.Dir))
+	}
+	session(t, server.Config{Dir: dir, Import: server.None}, requireApp(t, false))
+	require.Contains(t, session(t, server.Config{Dir: dir}, requireApp(t, false)), "this server has data of its own")
+
+	dir = copyOfApacheData(t)
+	session(t, server.Config{Dir: dir, Import: dir}, requireApp(t, true))
+	session(t, server.Config{Dir: dir}, requireApp(t, true))
 
 	_, err := server.Start(server.Config{Dir: t.TempDir(), Client: "127.0.0.1:0", Import: t.TempDir()})
 	require.ErrorContains(t, err, "has no snapshot of Apache ZooKeeper")
+}
+
+func TestASnapshotIsImportedWithoutItsLogOnlyIfTold(t *testing.T) {
+	t.Parallel()
+	dir := copyOfApacheData(t)
+	logs, err := filepath.Glob(filepath.Join(dir, "version-2", "log.*"))
+	require.NoError(t, err)
+	for _, name := range logs {
+		require.NoError(t, os.Remove(name))
+	}
+	_, err = server.Start(server.Config{Dir: dir, Client: "127.0.0.1:0", Import: dir})
+	require.ErrorContains(t, err, "has no transaction log")
+	_, err = server.Start(server.Config{Dir: dir, Client: "127.0.0.1:0"})
+	require.ErrorAs(t, err, new(*server.ApacheDataError), "a failed import is no data of its own")
+	require.Contains(t, session(t, server.Config{Dir: dir, Import: dir, ImportLog: server.None}, func(*zk.Conn) {}), "msg=imported")
 }

@@ -23,6 +23,13 @@ alice: AuthFailed
 `, apachezk.Run(t, "testdata/Sasl.java", addr, "alice:sécret", "bob:b", "root:r", "alice:wrong"))
 }
 
+func TestRequiredSASLWithTheJavaClient(t *testing.T) {
+	slowtest.EndToEnd(t)
+	t.Parallel()
+	addr := start(t, server.Config{SASLUsers: map[string]string{"alice": "a"}, LoginSchemes: []string{"sasl"}}).Addrs().Client
+	require.Equal(t, "alice: SaslAuthenticated, reads [sasl:alice]\nalice: AuthFailed\n", apachezk.Run(t, "testdata/Sasl.java", addr, "alice:a", "alice:wrong"))
+}
+
 func TestSASLThatCannotSucceedFailsAtOnce(t *testing.T) {
 	t.Parallel()
 	with := start(t, server.Config{SASLUsers: map[string]string{"a": "b"}}).Addrs().Client

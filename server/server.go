@@ -101,6 +101,9 @@ func (s *Server) openDisk() (err error) {
 		s.disk, err = orNone(memdisk.Open(s.cfg.Files, s.box, s.diskDone))
 		return err
 	}
+	if err := s.cfg.refuseUnreadData(); err != nil {
+		return err
+	}
 	if err := osdisk.MakeDirs(s.cfg.Dir); err != nil {
 		return fmt.Errorf("server: %w", err)
 	}

@@ -13,6 +13,8 @@ import (
 // observed is what a client sees of each difference between the versions.
 type observed struct {
 	ExistsWithoutRead      wire.Code
+	EventsWithoutRead      int
+	LoneCheck              wire.Code
 	EventHasZxid           bool
 	ChildEvents            int // under a recursive watch, after a getData with a watch on the same path
 	RemovePersistent       wire.Code
@@ -32,6 +34,9 @@ func observe(c *rawClient) (o observed) {
 	}
 	c.create("/secret", wire.PermAll&^wire.PermRead)
 	o.ExistsWithoutRead = c.call(wire.Request{Op: wire.OpExists, Path: "/secret"}).Err
+	c.call(wire.Request{Op: wire.OpAddWatch, Path: "/secret"})
+	c.call(wire.Request{Op: wire.OpSetData, Path: "/secret", Version: -1})
+	o.EventsWithoutRead = len(c.takeEvents())
 
 	watch("/p", wire.AddPersistent)
 	set := c.call(wire.Request{Op: wire.OpSetData, Path: "/p", Version: -1})
@@ -49,29 +54,44 @@ func observe(c *rawClient) (o observed) {
 
 	multi := c.call(wire.Request{Op: wire.OpMulti, Ops: []wire.Op{{Type: wire.OpCreate2, Path: "/m", ACL: wire.WorldACL(wire.PermAll)}}})
 	o.Create2Result, o.Create2HasStat = multi.Results[0].Type, multi.Results[0].Stat.Czxid == multi.Zxid
+	o.LoneCheck = c.call(wire.Request{Op: wire.OpCheck, Path: "/none"}).Err
 	return o
 }
 
 func TestVersions(t *testing.T) {
 	t.Parallel()
-	old := observed{RemovePersistent: wire.MarshallingError, RemoveRecursive: wire.MarshallingError, Create2Result: wire.OpCreate}
-	newer := observed{
-		ExistsWithoutRead: wire.NoAuth, EventHasZxid: true, ChildEvents: 1, RemoveDataOfPersistent: wire.NoWatcher,
-		Create2Result: wire.OpCreate2, Create2HasStat: true,
+	v380 := observed{
+		EventsWithoutRead: 1, LoneCheck: wire.NoNode, Create2Result: wire.OpCreate,
+		RemovePersistent: wire.MarshallingError, RemoveRecursive: wire.MarshallingError,
+	}
+	v382 := v380
+	v382.Create2Result, v382.Create2HasStat = wire.OpCreate2, true
+	v390 := observed{
+		EventsWithoutRead: 1, LoneCheck: wire.NoNode, Create2Result: wire.OpCreate2, Create2HasStat: true,
+		EventHasZxid: true, ChildEvents: 1, RemoveDataOfPersistent: wire.NoWatcher,
+	}
+	withACLs := func(o observed, loneCheck wire.Code) observed {
+		o.ExistsWithoutRead, o.EventsWithoutRead, o.LoneCheck = wire.NoAuth, 0, loneCheck
+		return o
 	}
 	for _, c := range []struct {
 		version wire.Version
 		reports string
 		want    observed
 	}{
-		{"", "3.8.0", old},
-		{"3.8.0", "3.8.0", old},
-		{"3.9.2", "3.9.", newer},
-		{"3.10", "3.10.0", newer},
+		{"", "3.8.6", withACLs(v382, wire.Unimplemented)},
+		{"3.8", "3.8.6", withACLs(v382, wire.Unimplemented)},
+		{"3.8.0", "3.8.0", v380}, {"3.8.1", "3.8.1", v380}, {"3.8.2", "3.8.2", v382}, {"3.8.3", "3.8.3", v382},
+		{"3.8.4", "3.8.4", withACLs(v382, wire.NoNode)},
+		{"3.8.5", "3.8.5", withACLs(v382, wire.Unimplemented)},
+		{"3.9.1", "3.9.1", v390},
+		{"3.9.2", "3.9.2", withACLs(v390, wire.NoNode)},
+		{"3.9.3", "3.9.3", withACLs(v390, wire.Unimplemented)},
+		{"3.10", "3.10.0", withACLs(v390, wire.Unimplemented)},
 	} {
 		addr := start(t, server.Config{Version: c.version}).Addrs().Client
 		require.Equal(t, c.want, observe(dialRaw(t, addr)), c.version)
-		require.Contains(t, ask(t, addr, "srvr"), "version: "+c.reports)
+		require.Contains(t, ask(t, addr, "srvr"), "version: "+c.reports+"-zoobreak")
 	}
 	_, err := server.Start(server.Config{Version: "4"})
 	require.ErrorContains(t, err, `unsupported ZooKeeper version "4"`)

@@ -37,7 +37,8 @@ func (r *Reply) Encode(e *Encoder, op OpCode) {
 // has so far, with MarshallingError, when a multiRead meets a write, or a multi a null path.
 // A failed SASL exchange has a null token, which the Java client reads before it looks at the code.
 func (r *Reply) hasBody(op OpCode) bool {
-	return r.Err == OK || op == OpSASL && r.Err == AuthFailed || r.Results != nil && (op == OpMulti || op == OpMultiRead)
+	failedSASL := op == OpSASL && (r.Err == AuthFailed || r.Err == SessionClosedRequireSaslAuth)
+	return r.Err == OK || failedSASL || r.Results != nil && (op == OpMulti || op == OpMultiRead)
 }
 
 func (r *Reply) encodeBody(e *Encoder, op OpCode) {

@@ -44,7 +44,7 @@ func TestRefusalHasNoBody(t *testing.T) {
 		t.Run(op.String(), rapid.MakeCheck(func(t *rapid.T) {
 			full := reply(t, op)
 			full.Err = wire.Code(rapid.Int32Range(-200, -1).Draw(t, "code"))
-			if op == wire.OpSASL && full.Err == wire.AuthFailed {
+			if op == wire.OpSASL && (full.Err == wire.AuthFailed || full.Err == wire.SessionClosedRequireSaslAuth) {
 				t.Skip("a failed SASL exchange has a null token")
 			}
 			full.Results = nil // which may go with a refusal

@@ -11,18 +11,30 @@ import (
 
 func TestParseVersion(t *testing.T) {
 	for text, want := range map[string]wire.Version{
-		"": "", "3.8": wire.Version38, "3.8.0": wire.Version38, "3.9": wire.Version39, "3.9.5": wire.Version39,
-		"3.10": wire.Version310, "3.10.0": wire.Version310,
+		"": "", "3.8": wire.DefaultVersion, "3.8.0": "3.8.0-apache", "3.8.0-apache": "3.8.0-apache", "3.8.4": "3.8.4", "3.8.99": "3.8.6",
+		"3.9": "3.9.5", "3.9.0": "3.9.0", "3.10": "3.10.0", "3.10.0": "3.10.0",
 	} {
 		got, err := wire.ParseVersion(text)
 		require.NoError(t, err, text)
 		require.Equal(t, want, got, text)
 	}
-	// 3.8.4 checks the ACL in exists, so it is not 3.8.0.
-	for _, text := range []string{"3.8.4", "3.7", "3.90", "3.9.", "3.100", "3.11", "latest"} {
+	for _, text := range []string{"3.7", "3.90", "3.9.", "3.100", "3.11", "3.8.-1", "latest"} {
 		var v wire.Version
-		require.ErrorContains(t, json.Unmarshal([]byte(`"`+text+`"`), &v), "use 3.8.0, 3.9 or 3.10", text)
+		require.ErrorContains(t, json.Unmarshal([]byte(`"`+text+`"`), &v), "use 3.8, 3.9 or 3.10", text)
 	}
 	_, err := wire.ParseVersion("3.1")
 	require.ErrorContains(t, err, `write "3.10" in quotes`)
+}
+
+func TestStoredVersionsKeepTheirBehaviors(t *testing.T) {
+	var check wire.Encoder
+	(&wire.Request{Op: wire.OpCheck, Path: "/"}).Encode(&check)
+	for text, answersChecks := range map[string]bool{"": true, "3.8.0": true, "3.9": true, "3.10": true, "3.8.6": false, "3.9.5": false} {
+		var v wire.Version
+		require.NoError(t, json.Unmarshal([]byte(`"`+text+`"`), &v))
+		require.Equal(t, text, string(v))
+		r, err := v.DecodeRequest(check.Buf)
+		require.NoError(t, err)
+		require.Equal(t, answersChecks, r.Op.Known(), text)
+	}
 }

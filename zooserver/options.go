@@ -38,7 +38,8 @@ func TLS(cfg *tls.Config) Option {
 	})
 }
 
-// Version selects the ZooKeeper release that the servers behave like: "3.8.0" (the default), "3.9" or "3.10".
+// Version selects the ZooKeeper release that the servers behave like: "3.8", "3.9", "3.10", or one of their
+// releases, such as "3.8.4". The default is 3.8.6.
 func Version(v string) Option {
 	return Configure(func(c *server.Config) { c.Version = wire.Version(v) })
 }
@@ -50,7 +51,8 @@ func SASLUsers(passwords map[string]string) Option {
 }
 
 // Import starts the servers from the znodes in a data directory of Apache ZooKeeper, which is only
-// read. dataLogDir is empty if the transaction logs are in dataDir. Ephemeral nodes are left out.
+// read. dataLogDir is empty if the transaction logs are in dataDir, and "none" accepts a snapshot
+// whose log is missing. Ephemeral nodes are left out.
 func Import(dataDir, dataLogDir string) Option {
 	return Configure(func(c *server.Config) { c.Import, c.ImportLog = dataDir, dataLogDir })
 }

@@ -60,11 +60,11 @@ type World struct {
 	Clocks   bool // their clocks also run fast or slow, freeze, and jump
 	Slowness bool // they are also slow: their reads and writes on the network take time, and queue up
 
-	// ZooKeeper is the release that the servers behave like: "3.8.0" (the default), "3.9" or "3.10".
+	// ZooKeeper is the release that the servers behave like: "3.8", "3.9", "3.10", or one such as "3.8.4". The default is 3.8.6.
 	ZooKeeper string
 	// Import is a dataDir of Apache ZooKeeper, which is only read. Every run starts from its znodes, without the
 	// ephemeral ones. Findings replay as long as it holds the same znodes, so use a copy, such as one in testdata.
-	// ImportLog is that ZooKeeper's dataLogDir, if it has one.
+	// ImportLog is that ZooKeeper's dataLogDir, if it has one. "none" accepts a snapshot whose log is missing.
 	Import, ImportLog string
 	// Apache runs unmodified servers of Apache ZooKeeper in place of the built-in ones, to confirm a finding. A run then takes
 	// seconds. The test is skipped on a machine that lacks Java or ZooKeeper. See docs/apache.md.

@@ -18,7 +18,11 @@ func parity(s settings, dir string) error {
 			recording string
 			servers   int
 		}{{"hand", 1}, {"fuzz-1", 1}, {"hand-ensemble", 3}} {
-			n, err := playAgain(launcher, filepath.Join(s.recordings, c.recording+".jsonl"), filepath.Join(dir, c.recording+"-"+filepath.Base(launcher)), c.servers)
+			file := filepath.Join(s.recordings, c.recording+".jsonl")
+			if launcher == s.ours && c.recording != "fuzz-1" { // theirs is Debian's 3.8.0; the two agree on fuzz-1
+				file = filepath.Join(s.recordings, "3.8.6", c.recording+".jsonl")
+			}
+			n, err := playAgain(launcher, file, filepath.Join(dir, c.recording+"-"+filepath.Base(launcher)), c.servers)
 			if err != nil {
 				return err
 			}

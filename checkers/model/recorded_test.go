@@ -23,7 +23,7 @@ import (
 // recordings, to the byte. Only what is no request at all is beyond it.
 func TestTheModelAnswersAsZooKeeperDid(t *testing.T) {
 	for name, version := range map[string]wire.Version{
-		"hand": wire.Version38, "fuzz-1": wire.Version38,
+		"hand": wire.Version38, "fuzz-1": wire.Version38, "3.8.6/hand": "3.8.6",
 		"3.10.0/hand": wire.Version310, "3.10.0/changes": wire.Version310, "3.10.0/containers": wire.Version310,
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -248,7 +248,7 @@ func (l *link) handshake(frame []byte) {
 
 func (l *link) request(frame []byte) {
 	w := l.world
-	req, err := wire.DecodeRequest(frame)
+	req, err := w.version.DecodeRequest(frame)
 	forbidden := req.Op == wire.OpDeleteContainer && behaviors.Of(w.version).ClosesOnDeleteContainer
 	if forbidden || errors.Is(err, wire.ErrNoHeader) || err != nil && (req.Op == wire.OpAuth || req.Op == wire.OpSASL) {
 		l.hangUp()

@@ -66,13 +66,13 @@ func (v *Server) Apply(w Write) (Answer, []Event) {
 }
 
 // fire tells those who watch of one change: first of the node, to either table, then of
-// its parent's children. A connection is told of a deletion once. Nobody is told of a
-// node that it may not read.
+// its parent's children. A connection is told of a deletion once. From 3.8.4 and 3.9.2 on,
+// a connection gets no event for a node that it may not read.
 func (v *Server) fire(c Change) (events []Event) {
 	for _, id := range slices.Sorted(maps.Keys(v.conns)) {
 		conn := v.conns[id]
 		tell := func(t wire.EventType, path string, acl []wire.ACL) {
-			if v.allowed(acl, wire.PermRead, conn.who) {
+			if behaviors.Of(v.cfg.Version).EventsIgnoreACL || v.allowed(acl, wire.PermRead, conn.who) {
 				events = append(events, Event{id, t, path})
 			}
 		}
@@ -93,6 +93,9 @@ func (v *Server) fire(c Change) (events []Event) {
 // Read answers a request that changes nothing but the connection. Events are what it is
 // told at once, before the answer.
 func (v *Server) Read(c *Conn, op wire.Request) (r Answer, events []Event) {
+	if !op.Op.Known() {
+		return Answer{Reply: wire.Reply{Zxid: -1, Err: wire.Unimplemented}, Hangup: true}, nil
+	}
 	if op.Path == wire.NullString && op.Op != wire.OpSync {
 		return refuse(wire.MarshallingError), nil
 	}

@@ -10,7 +10,7 @@ func (v release) String() string { return string(*v.to) }
 
 func (v release) set(text string) (err error) {
 	if *v.to, err = wire.ParseVersion(text); err != nil {
-		return mustBe(`3.8.0, 3.9 or "3.10", which needs its quotes in YAML and Python`)
+		return mustBe(`a release such as 3.8.4, or 3.8, 3.9 or "3.10", which needs its quotes in YAML and Python`)
 	}
 	return nil
 }

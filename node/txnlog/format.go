@@ -12,6 +12,9 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
+// ManifestFile exists in each data directory that a server has started on.
+const ManifestFile = manifestFile
+
 // The files of a data directory.
 const (
 	acceptedEpochFile = "acceptedEpoch"

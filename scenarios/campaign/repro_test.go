@@ -107,9 +107,9 @@ func TestWhatIsWrongWithARepro(t *testing.T) {
 		"unknown": {`"rule"`, `"ruel"`, "line 4, ruel: there is no such field; there are repro, "},
 		"plan":    {`"servers": 3`, `"servers": 30`, "line 19: servers is 30; it must be 1 to 9"},
 		"line":    {`"servers": 3`, `"servers": "x"`, "line 19, plan.servers: it is a text, and must be a whole number"},
-		"fault":   {`"at": "3.004s"`, `"at": "30s"`, "line 29: faults[0]: at 30s: the plan's faults end at its duration, 20s"},
-		"slip":    {`"do": "sync"`, `"doo": "sync"`, "line 32, plan.ops[0].doo: there is no such field; there are client, "},
-		"host":    {`"client": 1`, `"client": 9`, "line 32: ops[0]: client is 9; the plan has clients 1 to 3"},
+		"fault":   {`"at": "3.004s"`, `"at": "30s"`, "line 32: faults[0]: at 30s: the plan's faults end at its duration, 20s"},
+		"slip":    {`"do": "sync"`, `"doo": "sync"`, "line 35, plan.ops[0].doo: there is no such field; there are client, "},
+		"host":    {`"client": 1`, `"client": 9`, "line 35: ops[0]: client is 9; the plan has clients 1 to 3"},
 	} {
 		require.Contains(t, good, c.old, name)
 		_, err := campaign.ParseRepro([]byte(strings.Replace(good, c.old, c.new, 1)))

@@ -20,6 +20,7 @@ type builder struct {
 	neverUsed            Setting
 	multiReadOps         Setting
 	multiReadBytes       Setting
+	login                login
 	jaasSection          string
 	adminOn              bool
 	members              []Setting
@@ -80,6 +81,9 @@ func (b *builder) take(s Setting) error {
 	if set, ok := keys[s.Key]; ok {
 		return set(b, s)
 	}
+	if found, err := checkRestriction(s); found {
+		return err
+	}
 	why, known := without(s)
 	if !known {
 		why = "there is no such setting; it is ignored"
@@ -96,7 +100,7 @@ func (b *builder) take(s Setting) error {
 }
 
 func (b *builder) finish() error {
-	for _, step := range []func() error{b.containers, b.multiReads, b.ensemble, b.identity, b.ownAddress, b.addresses, b.certificates, b.saslUsers} {
+	for _, step := range []func() error{b.containers, b.multiReads, b.ensemble, b.identity, b.ownAddress, b.addresses, b.certificates, b.saslUsers, b.loginSchemes} {
 		if err := step(); err != nil {
 			return err
 		}

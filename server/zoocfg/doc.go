@@ -2,7 +2,8 @@
 // settings from a command line.
 //
 // Owns: which keys there are, what their values may be, and what is said about those that
-// are wrong, unknown, or without effect here.
+// are wrong, unknown, or without effect here. A key that restricts access is either
+// honored or an error (restrictions.go).
 //
 // Does not own: what the settings do (package server).
 //

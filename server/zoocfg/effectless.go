@@ -1,11 +1,8 @@
 package zoocfg
 
-import (
-	"slices"
-	"strings"
-)
+import "strings"
 
-// effectless is every setting that a ZooKeeper has and this server takes without doing
+// effectless is every setting that a ZooKeeper has and this server safely takes without doing
 // anything: an empty text if nobody will miss it, else what is said. A key that ends in a
 // point stands for all that begin with it.
 var effectless = map[string]string{
@@ -18,7 +15,6 @@ var effectless = map[string]string{
 	"syncEnabled":             "", // observers always keep a log
 	"emulate353TTLNodes":      "", // is about files of an older ZooKeeper
 	"digest.enabled":          "", // it always is
-	"dataLogDir":              "log and snapshots are both in the dataDir",
 	"forceSync":               "a write is always synced before it is acknowledged",
 	"peerType":                "the role is part of the server's line",
 	"leaderServes":            "a leader serves clients like the others",
@@ -30,28 +26,17 @@ var effectless = map[string]string{
 	"audit.":                  "there is no audit log",
 	"metricsProvider.":        "metrics are at the admin endpoint: admin.enableServer, then /metrics",
 
-	"authProvider.":                "only the schemes world, auth, digest, ip, sasl and x509 are supported",
-	"quorum.auth.":                 "servers authenticate each other by certificates: sslQuorum",
-	"enforce.auth.":                "clients need not authenticate",
-	"sessionRequireClientSASLAuth": "clients need not authenticate",
-	"requireClientAuthScheme":      "clients need not authenticate",
+	"allowSaslFailedClients": "a client whose SASL login fails is always disconnected",
 
 	"ssl.hostnameVerification": "", // is about whom a client reaches
-	"ssl.authProvider":         "certificates are always mapped to the scheme x509",
-	"ssl.crl":                  noRevocation, "ssl.quorum.crl": noRevocation, "ssl.ocsp": noRevocation, "ssl.quorum.ocsp": noRevocation,
-	"ssl.protocol": versions, "ssl.quorum.protocol": versions, "ssl.enabledProtocols": versions, "ssl.quorum.enabledProtocols": versions,
-	"ssl.ciphersuites": suites, "ssl.quorum.ciphersuites": suites,
-	"ssl.keyStore.": passwords, "ssl.trustStore.": passwords, "ssl.quorum.keyStore.": passwords, "ssl.quorum.trustStore.": passwords,
+	"ssl.keyStore.":            passwords, "ssl.trustStore.": passwords, "ssl.quorum.keyStore.": passwords, "ssl.quorum.trustStore.": passwords,
 	"ssl.handshakeDetectionTimeoutMillis": "", "ssl.quorum.handshakeDetectionTimeoutMillis": "", "sslQuorumReloadCertFiles": "files are read at the start only",
 	"client.portUnification": onePort, "portUnification": onePort,
 }
 
 const (
-	noRevocation = "certificate revocation is not checked"
-	versions     = "TLS 1.2 and 1.3 are always supported"
-	suites       = "which ciphers are used is not configurable"
-	passwords    = "files in PEM are read without a password"
-	onePort      = "TLS needs its own port"
+	passwords = "files in PEM are read without a password"
+	onePort   = "TLS needs its own port"
 )
 
 // without says what is said of a setting without effect; known is false if it is none.
@@ -62,9 +47,8 @@ func without(s Setting) (why string, known bool) {
 			why, known = effectless[s.Key[:at+1]]
 		}
 	}
-	usual := map[string]string{"forceSync": "yes", "peerType": "participant", "leaderServes": "yes", "ssl.authProvider": "x509"}
-	off := []string{"false", "no", "off"}
-	if s.Value == usual[s.Key] && s.Value != "" || slices.Contains(off, strings.ToLower(s.Value)) && s.Key != "forceSync" && s.Key != "leaderServes" {
+	usual := map[string]string{"forceSync": "yes", "peerType": "participant", "leaderServes": "yes"}
+	if s.Value == usual[s.Key] && s.Value != "" || isOff(s.Value) && s.Key != "forceSync" && s.Key != "leaderServes" {
 		why = ""
 	}
 	return why, known

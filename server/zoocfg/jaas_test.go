@@ -24,7 +24,7 @@ func TestJAAS(t *testing.T) {
 	require.Empty(t, warnings)
 	require.Equal(t, map[string]string{"alice": "a \"b\" \\ //;}\tA", "bob-2": "plain"}, cfg.SASLUsers)
 	require.Equal(t, "alice", cfg.SASLSuperUser)
-	require.Equal(t, wire.Version39, cfg.Version)
+	require.Equal(t, wire.Version("3.9.3"), cfg.Version)
 	require.True(t, cfg.SASLScheme)
 }
 

@@ -15,6 +15,7 @@ import (
 // keys is every setting that has an effect.
 var keys = map[string]func(*builder, Setting) error{
 	"dataDir":                   text(func(b *builder) *string { return &b.cfg.Dir }),
+	"dataLogDir":                dataLogDir,
 	"tickTime":                  millis(func(b *builder) *time.Duration { return &b.cfg.Tick }, 1),
 	"minSessionTimeout":         minSessionTimeout,
 	"maxSessionTimeout":         millis(func(b *builder) *time.Duration { return &b.cfg.MaxSession }, -1),
@@ -53,6 +54,10 @@ var keys = map[string]func(*builder, Setting) error{
 	"java.security.auth.login.config": whole(func(b *builder) *Setting { return &b.jaas }),
 	"sasl.serverconfig":               text(func(b *builder) *string { return &b.jaasSection }),
 	"superUser":                       text(func(b *builder) *string { return &b.cfg.SASLSuperUser }),
+
+	"sessionRequireClientSASLAuth": requireSASL,
+	"enforce.auth.enabled":         enforceAuth,
+	"enforce.auth.schemes":         whole(func(b *builder) *Setting { return &b.login.schemes }),
 
 	"clientPort":              whole(func(b *builder) *Setting { return &b.client }),
 	"clientPortAddress":       whole(func(b *builder) *Setting { return &b.clientHost }),
@@ -189,6 +194,12 @@ func no(at func(*builder) *bool) func(*builder, Setting) error {
 		*at(b) = !*at(b)
 		return err
 	}
+}
+
+func dataLogDir(b *builder, s Setting) error {
+	b.cfg.ApacheLogDir = s.Value
+	b.warn(s, "log and snapshots are both in the dataDir")
+	return nil
 }
 
 func version(b *builder, s Setting) (err error) {

@@ -160,10 +160,7 @@ quorumListenOnAllIPs=true
 	for text, said := range map[string]string{
 		"ssl.keyStore.password=x":               "files in PEM are read without a password",
 		"ssl.quorum.trustStore.passwordPath=/x": "files in PEM are read without a password",
-		"ssl.crl=true":                          "certificate revocation is not checked",
-		"quorum.auth.enableSasl=true":           "servers authenticate each other by certificates: sslQuorum",
-		"authProvider.1=a.b.C":                  "only the schemes world, auth, digest, ip, sasl and x509 are supported",
-		"enforce.auth.enabled=true":             "clients need not authenticate",
+		"enforce.auth.schemes=digest":           "ignored without enforce.auth.enabled=true, as in ZooKeeper",
 		"zookeeper.forceSync=no":                "a write is always synced before it is acknowledged",
 		"leaderServes=no":                       "a leader serves clients like the others",
 		"metricsProvider.className=a.b.C":       "metrics are at the admin endpoint: admin.enableServer, then /metrics",

@@ -126,6 +126,10 @@ var requests = []string{
 func requestOf(k rng.Key, op, value string) workloads.Send {
 	s := part(k, op, value)
 	switch op {
+	case "check": // outside a multi it closes the connection from 3.8.5 on, so that is rare
+		if !k.Of("alone").Chance(1, 8) {
+			s = workloads.Send{Op: "multi", Ops: []workloads.Send{s}}
+		}
 	case "multi":
 		for i := range 1 + k.Of("parts").Below(4) {
 			p := k.Of("part").Int(i)

@@ -1,8 +1,8 @@
 // Package behaviors lists how the supported releases of ZooKeeper differ. The built-in server and its reference model both follow it.
 //
-// Owns: the table of differences.
+// Owns: the list of known releases, and the table of their differences.
 //
-// Does not own: the names of versions, or their parsing (wire).
+// Does not own: the parsing of versions (wire).
 //
 // May import: nothing of the project.
 //

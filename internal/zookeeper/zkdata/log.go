@@ -90,6 +90,7 @@ func hasRecord(b []byte) bool {
 // first record of a file it means that another file is missing.
 func (s *state) transaction(record []byte, first bool) error {
 	x, err := DecodeTxn(record)
+	s.logged = max(s.logged, x.Zxid)
 	follows := x.Zxid == s.last+1 || x.Zxid.Epoch() > s.last.Epoch() && x.Zxid.Counter() == 1
 	switch {
 	case x.Zxid > 0 && x.Zxid <= s.last:

@@ -1,7 +1,6 @@
 package zkdata
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"os"
@@ -20,6 +19,16 @@ type Data struct {
 	Warnings   []string      // about anything that may make the data older than expected
 }
 
+// NoLog as the dataLogDir of Read accepts a snapshot whose log is missing.
+const NoLog = "none"
+
+// MissingLogError says that the log of a snapshot is missing, and with it an unknown number of the latest writes.
+type MissingLogError struct{ Problem string }
+
+func (e *MissingLogError) Error() string {
+	return fmt.Sprintf("%s; name ZooKeeper's dataLogDir as the directory of the logs, or %q to do without those changes", e.Problem, NoLog)
+}
+
 // Read loads the newest readable snapshot in dataDir and replays the logs after it. dataLogDir
 // is empty if the logs are in dataDir. It fails if transactions are missing or damaged.
 func Read(dataDir, dataLogDir string) (*Data, error) {
@@ -27,35 +36,59 @@ func Read(dataDir, dataLogDir string) (*Data, error) {
 	if err != nil {
 		return nil, err
 	}
-	logs, err := list(cmp.Or(dataLogDir, dataDir))
-	if err != nil {
-		return nil, err
+	logs := snapshots
+	if dataLogDir != "" && dataLogDir != NoLog {
+		if logs, err = list(dataLogDir); err != nil {
+			return nil, err
+		}
 	}
 	s, err := newestSnapshot(snapshots, logs)
 	if err != nil {
 		return nil, err
 	}
-	if len(logs.logs) == 0 {
-		s.warn("%s has no transaction log, so changes after the snapshot are missing; if ZooKeeper has a dataLogDir, name it too", logs.dir)
-	}
-	for i, f := range logs.logs {
-		newest := i == len(logs.logs)-1
-		if !newest && logs.logs[i+1].zxid <= s.last+1 {
-			continue // the snapshot has all of it
-		}
-		content, err := os.ReadFile(f.path)
-		if err != nil {
-			return nil, err
-		}
-		if err := s.replay(f.path, content); err != nil {
-			return nil, fmt.Errorf("%s: %w", f.path, err)
-		}
+	if err := s.replayAll(logs.logs); err != nil {
+		return nil, err
 	}
 	data, err := s.finish()
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w; the snapshot and the logs do not fit together", snapshots.dir, err)
 	}
+	if problem := s.missingLog(logs, data.Last); problem != "" {
+		if dataLogDir != NoLog {
+			return nil, &MissingLogError{problem}
+		}
+		data.Warnings = append(data.Warnings, problem)
+	}
 	return data, nil
+}
+
+func (s *state) replayAll(logs []file) error {
+	for i, f := range logs {
+		s.logged = max(s.logged, f.zxid-1)
+		if i+1 < len(logs) && logs[i+1].zxid <= s.last+1 {
+			continue // the snapshot has all of it
+		}
+		content, err := os.ReadFile(f.path)
+		if err != nil {
+			return err
+		}
+		if err := s.replay(f.path, content); err != nil {
+			return fmt.Errorf("%s: %w", f.path, err)
+		}
+	}
+	return nil
+}
+
+// missingLog says why the logs cannot be complete, or returns "". changed is the last zxid in the snapshot and the logs.
+// The first zxid of an epoch, which may name a snapshot, is that of no transaction.
+func (s *state) missingLog(logs listing, changed wire.Zxid) string {
+	switch {
+	case len(logs.logs) == 0:
+		return logs.dir + " has no transaction log, so all changes after the snapshot are missing"
+	case s.logged < changed && changed.Counter() != 0:
+		return fmt.Sprintf("the logs in %s end at %v, and the snapshot has changes up to %v, so later ones may be missing", logs.dir, s.logged, changed)
+	}
+	return ""
 }
 
 // newestSnapshot falls back to older snapshots, as ZooKeeper does.
@@ -84,6 +117,7 @@ func newestSnapshot(snapshots, logs listing) (*state, error) {
 // state is a flat set of nodes. A fuzzy snapshot need not be a tree until the log is replayed.
 type state struct {
 	last     wire.Zxid
+	logged   wire.Zxid // where the logs end; it may be before the snapshot
 	nodes    map[wire.Path]*tree.Stored
 	owned    map[wire.SessionID]map[wire.Path]bool // the paths at which each has created an ephemeral node
 	warnings []string
@@ -116,9 +150,6 @@ func (s *state) finish() (*Data, error) {
 		default:
 			d.Nodes = append(d.Nodes, *n)
 		}
-	}
-	if d.Last > s.last && s.last > 0 {
-		d.Warnings = append(d.Warnings, fmt.Sprintf("the log ends at %v, but the snapshot has changes up to %v; others between the two may be missing", s.last, d.Last))
 	}
 	return d, nil
 }

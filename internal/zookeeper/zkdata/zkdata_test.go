@@ -72,6 +72,7 @@ func TestIncompleteAndDamagedDirectories(t *testing.T) {
 	for _, c := range []struct {
 		name          string
 		files         files
+		logDir        string
 		last          wire.Zxid
 		nodes         int // besides the three that every tree has
 		warning, fail string
@@ -82,7 +83,12 @@ func TestIncompleteAndDamagedDirectories(t *testing.T) {
 		{name: "fuzzy", files: files{"snapshot.1": snapshotOf(4, "/a"), "log.1": logOf(a, b, txn(3, wire.OpDelete, "/a/b"), txn(4, wire.OpDelete, "/a"), txn(5, wire.OpCreate, "/a"))}, last: 5, nodes: 1},
 		{name: "cut short", files: files{"snapshot.0": empty, "log.1": whole[:len(whole)-9]}, last: 2, nodes: 2, warning: "is incomplete"},
 		{name: "torn", files: files{"snapshot.0": empty, "log.1": append(bytes.Clone(whole[:len(whole)-9]), zeros...)}, last: 2, nodes: 2, warning: "is incomplete"},
-		{name: "logs elsewhere", files: files{"snapshot.1": snapshotOf(1, "/a")}, last: 1, nodes: 1, warning: "dataLogDir"},
+		{name: "logs elsewhere", files: files{"snapshot.1": snapshotOf(1, "/a")}, fail: "has no transaction log"},
+		{name: "log waived", files: files{"snapshot.1": snapshotOf(1, "/a")}, logDir: NoLog, last: 1, nodes: 1, warning: "has no transaction log"},
+		{name: "log waived, but present", files: files{"snapshot.0": empty, "log.1": whole}, logDir: NoLog, last: 3, nodes: 3},
+		{name: "only an older log", files: files{"snapshot.9": snapshotOf(9, "/a"), "log.1": whole}, fail: "end at 0x3, and the snapshot has changes up to 0x9"},
+		{name: "log ends within a fuzzy snapshot", files: files{"snapshot.1": snapshotOf(4, "/a"), "log.1": whole}, fail: "end at 0x3"},
+		{name: "snapshot of a new epoch", files: files{"snapshot.200000000": snapshotOf(1, "/a"), "log.1": whole}, last: 2 << 32, nodes: 1},
 		{name: "damaged record", files: files{"snapshot.0": empty, "log.1": changed(whole, 40, 9)}, fail: "log.1: the record at byte 16, after zxid 0x0, is damaged"},
 		{name: "damaged last record", files: files{"snapshot.0": empty, "log.1": changed(whole, len(whole)-9, 9)}, fail: "after zxid 0x2, is damaged"},
 		{name: "damaged length", files: files{"snapshot.0": empty, "log.1": changed(whole, 24, 9)}, fail: "is damaged"},
@@ -97,7 +103,7 @@ func TestIncompleteAndDamagedDirectories(t *testing.T) {
 		for name, content := range c.files {
 			require.NoError(t, os.WriteFile(filepath.Join(dir, name), content, 0o400))
 		}
-		data, err := Read(dir, "")
+		data, err := Read(dir, c.logDir)
 		if c.fail != "" {
 			require.ErrorContains(t, err, c.fail, c.name)
 			continue
