@@ -47,7 +47,7 @@ func (r *recorded) operations() int {
 }
 
 // ownLine is how a line of our own format begins.
-var ownLine = regexp.MustCompile(`^\s*\{\s*"(?i:op|fact|frame|end)"\s*:\s*\{`)
+var ownLine = regexp.MustCompile(`^\s*\{\s*"(?i:op|fact|frame|end|initial)"\s*:\s*\{`)
 
 // loadRecorded reads the text of a history.
 func loadRecorded(path string) (*recorded, error) {
