@@ -14,4 +14,5 @@ require (
 require (
 	github.com/go-zookeeper/zk v1.0.4 // indirect
 	go.yaml.in/yaml/v3 v3.0.5 // indirect
+	golang.org/x/text v0.28.0 // indirect
 )

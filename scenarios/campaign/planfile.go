@@ -8,6 +8,7 @@ import (
 	"regexp"
 
 	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
+	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 )
 
 // A plan has no largest size, because its operations carry users' data. But only zoobreak writes large ones, so a large file
@@ -58,7 +59,7 @@ func readPlanFile(path string) ([]byte, error) {
 	if err != nil || len(text) <= largePlan {
 		return text, err
 	}
-	if !planBeginning.Match(bytes.ReplaceAll(text[:1024], []byte{0}, nil)) { // without the zeros of UTF-16
+	if start, err := textfile.Decode(text[:1024]); err != nil || !planBeginning.Match(start) {
 		return nil, &tooLargeError{path: path, limit: largePlan}
 	}
 	all := bytes.NewBuffer(text)

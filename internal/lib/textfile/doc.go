@@ -1,7 +1,7 @@
 // Package textfile normalizes text files as editors, shells and Windows save them, so that every parser sees the same
 // bytes for the same text.
 //
-// Owns: byte-order marks, UTF-16 and UTF-32, line ends, and iteration over non-blank lines.
+// Owns: byte-order marks, UTF-16, line ends, and iteration over non-blank lines.
 //
 // Does not own: any syntax, or opening files.
 //

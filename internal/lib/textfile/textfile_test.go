@@ -27,23 +27,28 @@ func TestEveryEncodingGivesTheCleanText(t *testing.T) {
 	t.Parallel()
 	const clean = "a=é\n\nb=𝄞\n"
 	for _, end := range []string{"\n", "\r\n", "\r"} {
-		for _, mark := range []string{"", bom} {
-			text := mark + strings.ReplaceAll(clean, "\n", end)
-			for _, file := range []string{
-				text, wide(text, 2, binary.LittleEndian), wide(text, 2, binary.BigEndian),
-				wide(text, 4, binary.LittleEndian), wide(text, 4, binary.BigEndian),
-			} {
-				got, err := Decode([]byte(file + file))
-				require.NoError(t, err)
-				require.Equal(t, clean+clean, string(got), "%q", file)
-			}
+		text := strings.ReplaceAll(clean, "\n", end)
+		for _, file := range []string{text, bom + text, wide(bom+text, 2, binary.LittleEndian), wide(bom+text, 2, binary.BigEndian)} {
+			got, err := Decode([]byte(file + file))
+			require.NoError(t, err)
+			require.Equal(t, clean+clean, string(got), "%q", file)
+		}
+	}
+}
+
+func TestOtherWideEncodingsAreRefused(t *testing.T) {
+	t.Parallel()
+	for _, order := range []binary.AppendByteOrder{binary.LittleEndian, binary.BigEndian} {
+		for _, file := range []string{wide("{}", 2, order), wide("{}", 4, order), wide(bom+"{}", 4, order)} {
+			_, err := Decode([]byte(file))
+			require.ErrorContains(t, err, "like UTF-32 or UTF-16 without a byte-order mark; save it as UTF-8", "%q", file)
 		}
 	}
 }
 
 func TestOtherBytesPassThrough(t *testing.T) {
 	t.Parallel()
-	for _, file := range []string{"", "a", "caf\xe9\n", "\xef\xbb"} {
+	for _, file := range []string{"", "a", "caf\xe9\n", "\xef\xbb", "stored as \uFFFD", "a line cut by a crash\x00\x00"} {
 		got, err := Decode([]byte(file))
 		require.NoError(t, err)
 		require.Equal(t, file, string(got))
@@ -52,11 +57,10 @@ func TestOtherBytesPassThrough(t *testing.T) {
 
 func TestDamagedWideTextIsRefused(t *testing.T) {
 	t.Parallel()
-	start := wide("a\nb", 2, binary.LittleEndian)
-	_, err := Decode([]byte(start + "c"))
-	require.EqualError(t, err, "line 2: the file is UTF-16 and ends in the middle of a character; save it as UTF-8")
-	_, err = Decode([]byte(start + "\x00\xd8c\x00"))
-	require.EqualError(t, err, "line 2: the file is UTF-16 and has an invalid character; save it as UTF-8")
+	for _, damage := range []string{"c", "\x00\xd8c\x00", "\x00\xdc"} {
+		_, err := Decode([]byte(wide(bom+"a\r\nb", 2, binary.LittleEndian) + damage))
+		require.EqualError(t, err, "line 2: the file is UTF-16 and has a damaged character; save it as UTF-8")
+	}
 }
 
 func TestLinesKeepTheirNumbers(t *testing.T) {

@@ -421,7 +421,7 @@ var simulationArrows = []Arrow{
 	{"scenarios/library", to("scenarios scenarios/catalogue scenarios/course examples/register workloads/guest"), "has them all"},
 	{"scenarios/library", to("scenarios/campaign"), "lets guests stand still in one of them"},
 	{"cmd/zoobreak", to("scenarios/library"), "hunts them"},
-	{"internal/lib/textfile", nil, "leaf: encodings and line ends"},
+	{"internal/lib/textfile", to("golang.org/x/text/encoding/unicode golang.org/x/text/transform"), "decodes UTF-16"},
 	{"internal/lib/pasted", to("internal/lib/textfile"), "repairs text in any encoding"},
 	{"scenarios/spec", to("internal/lib/pasted"), "reads files as they are pasted"},
 	{"scenarios/campaign", to("internal/lib/pasted"), "reads plans as they are pasted"},

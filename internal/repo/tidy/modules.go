@@ -14,15 +14,19 @@ type Light struct {
 	Reason  string
 }
 
-const porcupine = "github.com/anishathalye/porcupine"
+const (
+	porcupine = "github.com/anishathalye/porcupine"
+	xText     = "golang.org/x/text"
+)
 
 // Lights is the table of what stays light.
 var Lights = []Light{
-	{"history", nil, "anything may record evidence"},
-	{"checkers/...", []string{porcupine}, "the independent linearizability checker"},
+	{"history", []string{xText}, "anything may record a history; it reads files in UTF-16 too"},
+	{"checkers/...", []string{porcupine, xText}, "the independent linearizability checker, and what history needs"},
 	{"client/runtimetest", []string{"github.com/stretchr/testify", "go.yaml.in/yaml/v3"}, "tests of a twin build the suite, nobody else does"},
 	{"client/clienttest", []string{"github.com/stretchr/testify", "go.yaml.in/yaml/v3"}, "tests of a client build the suite, nobody else does"},
 	{"client/zk", []string{"github.com/go-zookeeper/zk"}, "is that library under the interface"},
+	{"client/record", []string{xText}, "what history needs"},
 	{"client/...", nil, "production code may use the client"},
 	{"recipes/...", nil, "production code may use the recipes"},
 	{"zootest", append([]string{porcupine}, gonumPlot...), "checks and draws; the client under test is the user's, in any version or fork"},
@@ -31,7 +35,7 @@ var Lights = []Light{
 // gonumPlot is that module, and those that it needs.
 var gonumPlot = []string{
 	"gonum.org/v1/plot", "codeberg.org/go-fonts/liberation", "codeberg.org/go-latex/latex", "codeberg.org/go-pdf/fpdf",
-	"git.sr.ht/~sbinet/gg", "github.com/ajstarks/svgo", "github.com/golang/freetype", "golang.org/x/image", "golang.org/x/text",
+	"git.sr.ht/~sbinet/gg", "github.com/ajstarks/svgo", "github.com/golang/freetype", "golang.org/x/image", xText,
 }
 
 // checkModules complains about third-party modules that a light package pulls in.
