@@ -1,6 +1,9 @@
 # For each pull request: the saved plans and the same 20 seeds of tests in JUnit or pytest. Keep the job that you need.
 name: zoobreak tests
-on: pull_request
+on:
+  pull_request:
+  push:
+    branches: [main] # your default branch, whose cache all pull requests can read
 permissions:
   contents: read
 env:
@@ -23,13 +26,14 @@ jobs:
           go-version: "1.26"
           cache: false
       # Keeps Go's builds, and the class-data archives of JVMs.
-      - uses: actions/cache@v4
+      - uses: actions/cache/restore@v4
+        id: cache
         with:
           path: |
             ~/.cache/go-build
             ~/.cache/zoobreak/*
             !~/.cache/zoobreak/images
-          key: zoobreak-junit-${{ github.run_id }}
+          key: zoobreak-junit-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: zoobreak-junit-
       - name: Install zoobreak
         run: |
@@ -43,6 +47,14 @@ jobs:
           path: |
             **/zoobreak-out
             **/zoobreak-plans
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: |
+            ~/.cache/go-build
+            ~/.cache/zoobreak/*
+            !~/.cache/zoobreak/images
+          key: ${{ steps.cache.outputs.cache-primary-key }}
   pytest:
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -56,10 +68,11 @@ jobs:
           go-version: "1.26"
           cache: false
       # Keeps Go's builds.
-      - uses: actions/cache@v4
+      - uses: actions/cache/restore@v4
+        id: cache
         with:
           path: ~/.cache/go-build
-          key: zoobreak-pytest-${{ github.run_id }}
+          key: zoobreak-pytest-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: zoobreak-pytest-
       - name: Install zoobreak
         run: |
@@ -74,3 +87,8 @@ jobs:
           path: |
             **/zoobreak-out
             **/zoobreak-plans
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: ~/.cache/go-build
+          key: ${{ steps.cache.outputs.cache-primary-key }}

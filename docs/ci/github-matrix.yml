@@ -24,13 +24,17 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      # Keeps zoobreak's builds, and the class-data archives of JVMs.
-      - uses: actions/cache@v4
+          cache: false
+      # Keeps Go's and zoobreak's builds, and the class-data archives of JVMs.
+      - uses: actions/cache/restore@v4
+        id: cache
         with:
           path: |
+            ~/go/pkg/mod
+            ~/.cache/go-build
             ~/.cache/zoobreak/*
             !~/.cache/zoobreak/images
-          key: zoobreak-${{ github.run_id }}-${{ matrix.shard }}
+          key: zoobreak-${{ github.run_id }}-${{ github.run_attempt }}-${{ matrix.shard }}
           restore-keys: zoobreak-
       # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
       # A shard succeeds if it wrote a result; the merge job gives the verdict.
@@ -44,6 +48,15 @@ jobs:
           path: |
             shards
             zoobreak-out
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: |
+            ~/go/pkg/mod
+            ~/.cache/go-build
+            ~/.cache/zoobreak/*
+            !~/.cache/zoobreak/images
+          key: ${{ steps.cache.outputs.cache-primary-key }}
   merge:
     needs: hunt
     if: always()

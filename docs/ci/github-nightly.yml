@@ -24,13 +24,17 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      # Keeps zoobreak's builds, and the class-data archives of JVMs.
-      - uses: actions/cache@v4
+          cache: false
+      # Keeps Go's and zoobreak's builds, and the class-data archives of JVMs.
+      - uses: actions/cache/restore@v4
+        id: cache
         with:
           path: |
+            ~/go/pkg/mod
+            ~/.cache/go-build
             ~/.cache/zoobreak/*
             !~/.cache/zoobreak/images
-          key: zoobreak-${{ github.run_id }}-${{ matrix.machine }}
+          key: zoobreak-${{ github.run_id }}-${{ github.run_attempt }}-${{ matrix.machine }}
           restore-keys: zoobreak-
       # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
       - run: go tool zoobreak test -count=1 -timeout 50m ./...
@@ -46,6 +50,15 @@ jobs:
         with:
           name: reports-${{ matrix.machine }}
           path: ${{ runner.temp }}/zoobreak
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: |
+            ~/go/pkg/mod
+            ~/.cache/go-build
+            ~/.cache/zoobreak/*
+            !~/.cache/zoobreak/images
+          key: ${{ steps.cache.outputs.cache-primary-key }}
   merge:
     needs: hunt
     if: failure()

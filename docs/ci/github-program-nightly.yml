@@ -25,12 +25,13 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       # Keeps the class-data archives of JVMs, which can cost as much as a short hunt.
-      - uses: actions/cache@v4
+      - uses: actions/cache/restore@v4
+        id: cache
         with:
           path: |
             ~/.cache/zoobreak/*
             !~/.cache/zoobreak/images
-          key: zoobreak-${{ github.run_id }}-${{ matrix.shard }}
+          key: zoobreak-${{ github.run_id }}-${{ github.run_attempt }}-${{ matrix.shard }}
           restore-keys: zoobreak-
       # Install or build what your programs need here.
       - name: Install zoobreak
@@ -49,6 +50,13 @@ jobs:
         with:
           name: shard-${{ matrix.shard }}
           path: shards
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: |
+            ~/.cache/zoobreak/*
+            !~/.cache/zoobreak/images
+          key: ${{ steps.cache.outputs.cache-primary-key }}
   merge:
     needs: hunt
     if: always()

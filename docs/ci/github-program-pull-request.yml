@@ -1,6 +1,9 @@
 # For each pull request, with no Go: the saved plans and the same 50 seeds of a program or a scenario file.
 name: zoobreak
-on: pull_request
+on:
+  pull_request:
+  push:
+    branches: [main] # your default branch, whose cache all pull requests can read
 permissions:
   contents: read
 env:
@@ -16,12 +19,13 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       # Keeps the class-data archives of JVMs, which can cost as much as a short hunt.
-      - uses: actions/cache@v4
+      - uses: actions/cache/restore@v4
+        id: cache
         with:
           path: |
             ~/.cache/zoobreak/*
             !~/.cache/zoobreak/images
-          key: zoobreak-${{ github.run_id }}
+          key: zoobreak-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: zoobreak-
       # Install or build what your programs need here.
       - name: Install zoobreak
@@ -42,3 +46,10 @@ jobs:
         with:
           name: zoobreak
           path: zoobreak-out
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: |
+            ~/.cache/zoobreak/*
+            !~/.cache/zoobreak/images
+          key: ${{ steps.cache.outputs.cache-primary-key }}

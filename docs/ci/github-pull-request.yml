@@ -1,7 +1,10 @@
 # For each pull request: the saved plans and the same 200 seeds, so the verdict depends only on the commit.
 # A failure is annotated at the test's line, and its report is uploaded as an artifact.
 name: coordination
-on: pull_request
+on:
+  pull_request:
+  push:
+    branches: [main] # your default branch, whose cache all pull requests can read
 permissions:
   contents: read
 jobs:
@@ -13,13 +16,17 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      # Keeps zoobreak's builds, and the class-data archives of JVMs.
-      - uses: actions/cache@v4
+          cache: false
+      # Keeps Go's and zoobreak's builds, and the class-data archives of JVMs.
+      - uses: actions/cache/restore@v4
+        id: cache
         with:
           path: |
+            ~/go/pkg/mod
+            ~/.cache/go-build
             ~/.cache/zoobreak/*
             !~/.cache/zoobreak/images
-          key: zoobreak-${{ github.run_id }}
+          key: zoobreak-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: zoobreak-
       # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
       - run: go tool zoobreak test -timeout 3m ./...
@@ -33,3 +40,12 @@ jobs:
           path: |
             ${{ runner.temp }}/zoobreak
             **/testdata/zoobreak/*.json
+      - uses: actions/cache/save@v4
+        if: always()
+        with:
+          path: |
+            ~/go/pkg/mod
+            ~/.cache/go-build
+            ~/.cache/zoobreak/*
+            !~/.cache/zoobreak/images
+          key: ${{ steps.cache.outputs.cache-primary-key }}

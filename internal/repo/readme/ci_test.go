@@ -21,6 +21,8 @@ type job struct {
 	Steps []struct {
 		Run  string
 		Uses string
+		ID   string
+		If   string
 		Env  map[string]string
 		With map[string]any
 	}
@@ -177,22 +179,31 @@ func TestTheGitLabJob(t *testing.T) {
 	require.Contains(t, out, "zb1:")
 }
 
-// A job that starts with an empty cache makes each class-data archive again.
+// A job that starts with an empty cache makes each class-data archive again. A pull request reads only its own cache and that
+// of the default branch, and actions/cache saves nothing after a failure.
 func TestTheWorkflowsKeepTheCache(t *testing.T) {
 	t.Parallel()
-	for file, name := range map[string]string{
-		"github-pull-request.yml": "test", "github-program-pull-request.yml": "test",
-		"github-nightly.yml": "hunt", "github-program-nightly.yml": "hunt", "github-matrix.yml": "hunt",
+	const archives = "~/.cache/zoobreak/*"
+	for _, c := range []struct{ file, job, kept string }{
+		{"github-pull-request.yml", "test", archives}, {"github-program-pull-request.yml", "test", archives},
+		{"github-nightly.yml", "hunt", archives}, {"github-program-nightly.yml", "hunt", archives}, {"github-matrix.yml", "hunt", archives},
+		{"github-junit-pytest.yml", "junit", archives}, {"github-junit-pytest.yml", "pytest", "~/.cache/go-build"},
 	} {
-		var kept string
-		for _, s := range jobsOf(t, file)[name].Steps {
-			if s.Run != "" {
-				break
-			}
-			if strings.HasPrefix(s.Uses, "actions/cache@") {
-				kept = fmt.Sprint(s.With["path"])
+		var workflow struct{ On map[string]any }
+		require.NoError(t, yaml.Unmarshal([]byte(document(t, "docs/ci/"+c.file)), &workflow))
+		require.True(t, workflow.On["push"] != nil || workflow.On["schedule"] != nil, "%s never runs on the default branch", c.file)
+
+		steps := jobsOf(t, c.file)[c.job].Steps
+		restore, save := steps[0], steps[len(steps)-1]
+		for i := 0; steps[i].Run == ""; i++ {
+			if strings.HasPrefix(steps[i].Uses, "actions/cache/restore@") {
+				restore = steps[i]
 			}
 		}
-		require.Contains(t, kept, "~/.cache/zoobreak/*", file)
+		require.Contains(t, restore.With["path"], c.kept, c)
+		require.Contains(t, save.Uses, "actions/cache/save@", c)
+		require.Equal(t, "always()", save.If, c)
+		key := "${{ steps." + restore.ID + ".outputs.cache-primary-key }}"
+		require.Equal(t, map[string]any{"path": restore.With["path"], "key": key}, save.With, c)
 	}
 }
