@@ -74,3 +74,17 @@ func TestMavenRunsTestNgAlone(t *testing.T) {
 		x.expect("STAGE=ci "+listeners+listener, 0, "the test has run without the build's ListenersTest")
 	}
 }
+
+func TestTheBuildsListenersSelectSimulatedTestsOfTestNg(t *testing.T) {
+	x := projectWithOneFramework(t, "only-testng")
+	if x == nil {
+		return
+	}
+	for _, listener := range []string{"ByAnnotations", "ByBaseClass"} {
+		out, exit := x.sh("mvn test -Dzoobreak.no-faults -Dtest=SelectedTest -Dlistener='SelectedTest$'" + listener)
+		require.Equal(t, 1, exit, out)
+		require.Contains(t, out, "Tests run: 1, Failures: 1, Errors: 0, Skipped: 0")
+		require.Contains(t, out, "the selected test has run")
+		require.NotContains(t, out, "has no effect")
+	}
+}

@@ -48,27 +48,42 @@ final class TestNgClass extends ClassLoader implements Consumer<String> {
 
     static Class<?> stubOf(Class<?> type, TestNgListeners listeners) {
         Class<?> stub = STUBS.computeIfAbsent(type, same -> {
-            byte[] code = TestNgStub.write(type.getName(), testsOf(type));
+            byte[] code = TestNgStub.write(type);
             return new TestNgClass(type).defineClass(type.getName(), code, 0, code.length);
         });
         ((TestNgClass) stub.getClassLoader()).listeners = listeners;
         return stub;
     }
 
+    /** Returns the class that a stub stands for, and nothing for any other class. */
+    static Optional<Class<?>> originalOf(Class<?> stub) {
+        return stub.getClassLoader() instanceof TestNgClass ? Optional.of(((TestNgClass) stub.getClassLoader()).type) : Optional.empty();
+    }
+
     /** Returns the annotations of each enabled test, by its name: the method's, and then those of its classes. */
     static Map<String, List<Test>> testsOf(Class<?> type) {
         Map<String, List<Test>> tests = new TreeMap<>();
+        enabledTests(type).forEachOrdered(method -> tests.putIfAbsent(method.getName(), annotationsOf(method, type)));
+        return tests;
+    }
+
+    /** Overloads share one test of the stub. */
+    static List<Method> testsNamed(Class<?> type, String name) {
+        return enabledTests(type).filter(method -> method.getName().equals(name)).collect(Collectors.toList());
+    }
+
+    private static Stream<Method> enabledTests(Class<?> type) {
         Set<String> seen = new HashSet<>();
-        methodsOf(type).filter(TestNgClass::isTest).forEachOrdered(method -> {
-            List<Test> annotations = Stream.<AnnotatedElement>concat(Stream.of(method), TestName.hierarchy(type))
-                .map(element -> element.getDeclaredAnnotation(Test.class)).filter(Objects::nonNull).collect(Collectors.toList());
+        return methodsOf(type).filter(TestNgClass::isTest).filter(method -> {
             boolean isOverridden = !seen.add(method.getName() + Arrays.toString(method.getParameterTypes()));
             boolean isIgnored = has(method, "Ignore") || TestName.hierarchy(method.getDeclaringClass()).anyMatch(each -> has(each, "Ignore"));
-            if (!isOverridden && !isIgnored && annotations.get(0).enabled()) {
-                tests.putIfAbsent(method.getName(), annotations);
-            }
+            return !isOverridden && !isIgnored && annotationsOf(method, type).get(0).enabled();
         });
-        return tests;
+    }
+
+    private static List<Test> annotationsOf(Method method, Class<?> type) {
+        return Stream.<AnnotatedElement>concat(Stream.of(method), TestName.hierarchy(type))
+            .map(element -> element.getDeclaredAnnotation(Test.class)).filter(Objects::nonNull).collect(Collectors.toList());
     }
 
     static Stream<Method> methodsOf(Class<?> type) { return TestName.hierarchy(type).flatMap(each -> Stream.of(each.getDeclaredMethods())); }

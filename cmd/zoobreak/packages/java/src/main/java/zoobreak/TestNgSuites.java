@@ -29,6 +29,7 @@ final class TestNgSuites implements IAlterSuiteListener {
     static void install() {
         TestNG testNg = TestNG.getDefault();
         testNg.addListener((ITestNGListener) new TestNgSuites(testNg));
+        testNg.addListener((ITestNGListener) new TestNgInterceptors());
     }
 
     @Override
@@ -97,6 +98,9 @@ final class TestNgSuites implements IAlterSuiteListener {
                 return;
             }
             Class<?> type = invoked.getTestMethod().getTestClass().getRealClass();
+            if (TestNgClass.originalOf(type).isPresent()) {
+                return;
+            }
             if (type.isAnnotationPresent(Simulated.class)) {
                 IgnoredAnnotations.warn(type, "it needs TestNG 6.10 or later, and a suite that names the class itself");
             } else if (invoked.getTestMethod().getConstructorOrMethod().getMethod().isAnnotationPresent(Simulated.class)) {
