@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/zootest/internal/testcache"
 )
 
 // These flags choose what one invocation does, and are no settings of a test. Each has an environment variable that means the same.
@@ -61,7 +62,17 @@ func dependOnVariables() {
 			os.Getenv(variable(name))
 		}
 	})
+	dependOnTypos()
 }
+
+// dependOnTypos keeps a cached pass from hiding the error of a misspelled variable. Go test does not note os.Environ.
+var dependOnTypos = sync.OnceFunc(func() {
+	if testcache.Enabled() {
+		for _, name := range settings.Typos() {
+			os.Getenv(name)
+		}
+	}
+})
 
 // given reports whether a flag is on the command line: what is there counts more than the environment, which is meant
 // for many packages.
@@ -159,10 +170,10 @@ func (h *hunt) shrinkBudget() int {
 // isOn returns the value of a boolean flag, or otherwise if it is not set.
 func isOn(t *testing.T, name, value string, otherwise bool) bool {
 	t.Helper()
-	if value == "" {
+	if strings.TrimSpace(value) == "" {
 		return otherwise
 	}
-	on, err := strconv.ParseBool(value)
+	on, err := settings.ParseSwitch(value)
 	refuse(t, name, err)
 	return on
 }

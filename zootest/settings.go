@@ -37,7 +37,7 @@ func (f *settingFlag) IsBoolFlag() bool { return f.row.IsSwitch() }
 // String falls back on the variable, because tests look up these flags to see what was asked for.
 func (f *settingFlag) String() string {
 	if len(f.values) == 0 && !f.masks {
-		return os.Getenv(settings.VariableOf(f.row.Name))
+		return strings.TrimSpace(os.Getenv(settings.VariableOf(f.row.Name)))
 	}
 	return strings.Join(f.values, ",")
 }

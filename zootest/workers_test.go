@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -98,6 +99,7 @@ func TestGoTestLearnsWhatWorkersRead(t *testing.T) {
 		return
 	}
 	require.Regexp(t, `(?s)^# test log\n.*getenv ZOOTEST_INPUT\nstat \S*go.mod\nopen \S*go.mod\n`, log)
+	require.True(t, strings.Contains(log, "getenv "+variable("withh")+"\n"), "a misspelled variable must outdate a cached pass")
 }
 
 func TestASkipInAProgramSkipsButHidesNoFinding(t *testing.T) {

@@ -220,7 +220,7 @@ func TestMistakesOfTheCaller(t *testing.T) {
 		{"^Fine$", "-zoobreak.seed=7", "zootest: -zoobreak.seed and -zoobreak.seeds exclude each other"},
 		{"^Fine$", "-zoobreak.plan=zb1:eJw", "zootest: zb1:...: the line is truncated"},
 		{"^Fine$", "-zoobreak.exact", "zootest: -zoobreak.exact: on the stock Go runtime a replay may differ"},
-		{"^Fine$", "-zoobreak.exact=very", `zootest: -zoobreak.exact: strconv.ParseBool: parsing "very"`},
+		{"^Fine$", "-zoobreak.exact=very", `zootest: -zoobreak.exact: "very" is invalid; it must be 1 or 0`},
 		{"^Fine$", "-zoobreak.break=100", "zootest: -zoobreak.break needs -zoobreak.plan or -zoobreak.seed"},
 		{"^Forgetful$", "-test.v", `zootest: Accept: there is no rule "ME-beleif"`},
 		{"^Large$", "-test.v", "zootest: invalid world: servers is 10; it must be 1 to 9"},

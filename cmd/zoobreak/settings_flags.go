@@ -3,17 +3,16 @@ package main
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"github.com/zoobreak/zoobreak/internal/settings"
-	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -79,7 +78,21 @@ func addSettingFlags(c *cobra.Command) *settingFlags {
 		c.MarkFlagsMutuallyExclusive("seeds", "for")
 	}
 	c.SetUsageFunc(printGroupedUsage)
+	c.SetFlagErrorFunc(f.suggest)
 	return f
+}
+
+// suggest adds the nearest setting to the error about an unknown flag.
+func (f *settingFlags) suggest(_ *cobra.Command, err error) error {
+	var unknown *pflag.NotExistError
+	if !errors.As(err, &unknown) {
+		return err
+	}
+	near := settings.Nearest(unknown.GetSpecifiedName())
+	if name, _, _ := strings.Cut(near, "="); slices.Contains(f.names, name) {
+		return fmt.Errorf("%w; did you mean --%s?", err, near)
+	}
+	return err
 }
 
 // addForwarding adds the flags with which the libraries of frameworks pass on settings that they know nothing about.
@@ -109,15 +122,6 @@ func (f *settingFlags) request(c *cobra.Command) settings.Request {
 	r := settings.Request{Entries: variables}.With(settings.Regression.If(c.Flags().Changed("plans")), f.entries...)
 	if flag := c.Flags().Lookup("framework"); flag != nil && flag.Value.String() == "junit" {
 		r.From = settings.JUnit
-	}
-	for _, e := range variables {
-		if e.Name != "seeds" || !r.From.Forgives(e) {
-			continue
-		}
-		_, noCount := strconv.ParseUint(e.Value, 10, 64)
-		if _, err := scenarios.ParseSeeds(e.Value); err != nil && noCount != nil { // the table cannot parse seeds
-			r = r.Ignore(e, err.Error())
-		}
 	}
 	return r
 }

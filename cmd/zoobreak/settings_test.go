@@ -19,6 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -150,13 +151,52 @@ func TestAnUnchangedProgramIsNotFixedByOtherSettings(t *testing.T) {
 
 func TestWarningsOfVariablesAndFrameworksHaveKinds(t *testing.T) {
 	slowtest.EndToEnd(t)
-	const hunt = "ZOOBREAK_SEEDS=nightly " + asTest + "--settings-from=test --seeds=3 '--warn=test-differs=a = b' "
-	results := resultsOfFrontEnd(t, hunt+"-- true;"+hunt+"--accept=test-differs -- true;"+hunt+"--framework=junit -- true")
-	for _, want := range []string{`"seeds":"1..3"`, "ZOOBREAK_SEEDS is ignored", `"kind":"test-differs","subject":"a = b"`} {
+	const hunt = "ZOOBREAK_PROCESSES=1 " + asTest + "--settings-from=test --seeds=3 '--warn=test-differs=a = b' "
+	results := resultsOfFrontEnd(t, hunt+"-- true;"+hunt+"--accept=test-differs -- true")
+	for _, want := range []string{`"seeds":"1..3"`, "ZOOBREAK_PROCESSES is ignored", `"kind":"test-differs","subject":"a = b"`} {
 		assert.Contains(t, results[0], want)
 	}
 	assert.NotContains(t, results[1], "a = b")
-	assert.Contains(t, results[2], `"verdict":"error"`)
+}
+
+func TestATypingErrorFailsInEveryFrontEnd(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if exec.Command("sh", "-c", "command -v javac && /usr/bin/python3 -c 'import pytest'").Run() != nil {
+		t.Skip("it needs a JDK and pytest")
+	}
+	const (
+		hunt   = "$BINARY hunt --no-faults --seeds=1 "
+		pytest = "PYTHONPATH=$PACKAGES/python python3 -B -m pytest -p zoobreak.pytest_plugin test_b.py "
+		java   = "java -Dzoobreak.binary=$BINARY -cp classes "
+	)
+	cases := [][2]string{
+		{"ZOOBREAK_WITH=thorugh " + hunt + "-- true", "did you mean thorough?"},
+		{"ZOOBREAK_WITHH=kills " + hunt + "-- true", "did you mean ZOOBREAK_WITH?"},
+		{"ZOOBREAK_SEEDS=nightly $BINARY hunt -- true", "is not a range"},
+		{hunt + "--withh=kills -- true", "did you mean --with?"},
+		{`echo '{roles: [{name: c, command: "true"}], with: [Kils]}' >f.yaml; ` + hunt + "-- f.yaml", "did you mean kills?"},
+		{"ZOOBREAK_CHECKS=alll " + pytest, "did you mean all?"},
+		{pytest + "--zoobreak-strategy=dens", "did you mean dense?"},
+		{java + "-Dzoobreak.no-faults=flase T", "did you mean false?"},
+		{java + "-Dzoobreak.longestOutage=1s T", "did you mean longest-outage?"},
+		{java + "-Dzoobreak.real=flase T", "must be true or false"},
+		{`ZOOBREAK_PLAN=none ZOOBREAK_WITHOUT=expir "$TESTS" -test.run=TestEverySetting/seeds`, "did you mean expire?"},
+	}
+	script := `printf 'import pytest\n@pytest.mark.zoobreak\ndef test_b(): pass' >test_b.py
+		javac -d classes $PACKAGES/java/Zoobreak.java T.java`
+	for _, c := range cases {
+		script += "\n(" + c[0] + `) >out 2>&1; printf '%s\n' "exit $?: $(tr '\n' ' ' <out)" >>exits`
+	}
+	results := resultsOfFrontEnd(t, script+"\nmv exits results")
+	require.Len(t, results, len(cases))
+	for i, c := range cases {
+		assert.NotContains(t, results[i], "exit 0:", c[0])
+		assert.Contains(t, results[i], c[1], c[0])
+	}
+}
+
+func TestTheTableHasEveryStrategy(t *testing.T) {
+	require.Equal(t, search.Names(), settings.Strategies)
 }
 
 func TestALostModeFailsATestOnlyAtLevel2(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"slices"
+	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -40,7 +41,7 @@ func addTier(c *cobra.Command) {
 }
 
 func parseTier(text string) (tier, error) {
-	if t := tier(text); t == tierA || t == tierB || t == anyTier {
+	if t := tier(strings.ToUpper(strings.TrimSpace(text))); t == tierA || t == tierB || t == anyTier {
 		return t, nil
 	}
 	return "", usage("--tier is %q; it must be A or B", text)

@@ -27,7 +27,7 @@ func (r Request) sparingExpectation() Request {
 	spared := r
 	for _, e := range r.Entries {
 		if e.Source == Variable && r.weakensHunt(e) {
-			spared = spared.Ignore(e, "the test expects a finding, which it could then miss; a flag would apply")
+			spared = spared.ignore(e, "the test expects a finding, which it could then miss; a flag would apply")
 		}
 	}
 	return spared
@@ -42,7 +42,7 @@ func (r Request) weakensHunt(variable Entry) bool {
 	all := r.entriesOf(row)
 	asked := row.parsed(variable.Value)
 	switch {
-	case all[0] != variable || asked == nil: // it is overridden or invalid
+	case all[0] != variable: // it is overridden
 		return false
 	case row.Name == "no-faults":
 		return asked.String() != ""

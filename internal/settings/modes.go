@@ -73,7 +73,7 @@ func ModeOf(name string) Mode {
 // CheckMode returns an error if no mode has the name.
 func CheckMode(name string) error {
 	if ModeOf(name).Name == "" {
-		return fmt.Errorf("%q is not among %s", name, strings.Join(ModeNames(), ", "))
+		return fmt.Errorf("%q is not among %s%s", name, strings.Join(ModeNames(), ", "), suggestion(name, ModeNames()))
 	}
 	return nil
 }

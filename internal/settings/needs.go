@@ -22,6 +22,7 @@ const (
 	Finishing
 	ControlledClients
 	ControlledServers
+	Registered
 
 	Everything Needs = 1<<iota - 1
 
@@ -51,6 +52,7 @@ var meanings = []struct {
 	{Finishing, "a program that must finish, by --finish or finish: true"},
 	{ControlledClients, "clients that are real processes, or run under zoobreak test"},
 	{ControlledServers, "servers that are real processes, or run under zoobreak test"},
+	{Registered, "a Go test that registers that custom fault"},
 }
 
 // Texts describes each fact.

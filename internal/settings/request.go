@@ -23,7 +23,7 @@ const (
 	Flag   // of the command
 )
 
-// IsShared reports whether the source speaks to many tests at once. Its value then never fails a test to which it does not apply.
+// IsShared reports whether the source speaks to many tests at once. A valid value then never fails a test to which it does not apply.
 func (s Source) IsShared() bool { return Configuration <= s && s <= Option }
 
 // Entry is one value as the user has written it.
@@ -56,6 +56,16 @@ func (e Entry) invalid(err error) error {
 // RequestEnv is the variable in which the command gives its Request to workers and Go tests, as JSON.
 const RequestEnv = "ZOOBREAK_REQUEST"
 
+// FrontEnd says who has collected a request.
+type FrontEnd int
+
+// The front ends.
+const (
+	Command FrontEnd = iota // also on behalf of pytest
+	GoTest
+	JUnit
+)
+
 // Request is what a front end has collected.
 type Request struct {
 	From    FrontEnd
@@ -73,16 +83,27 @@ func (r Request) With(has Needs, entries ...Entry) Request {
 	return r
 }
 
+// ignore takes an entry out of the request, with a warning.
+func (r Request) ignore(e Entry, why string) Request {
+	r.Entries = slices.DeleteFunc(slices.Clone(r.Entries), func(other Entry) bool { return other == e })
+	r.warnings = append(slices.Clip(r.warnings), e.Ignored(why))
+	return r
+}
+
 // Resolve lays the entries over what a front end's typed fields have set. Its error is an *Error.
-func (r Request) Resolve(base Settings) (Resolved, error) {
+func (r Request) Resolve(base Settings) (x Resolved, err error) {
+	x = Resolved{Settings: base, Facts: r.Has &^ r.Lacks}
+	if r.Entries, err = validElements(r.Entries); err != nil {
+		return x, err
+	}
 	r = r.sparingExpectation()
-	x := Resolved{Settings: base, Facts: r.Has &^ r.Lacks, Warnings: slices.Clone(r.warnings)}
+	x.Warnings = slices.Clone(r.warnings)
 	if err := x.checkNames(r.Entries); err != nil {
 		return x, err
 	}
 	for _, row := range Rows {
 		for _, e := range r.entriesOf(row) {
-			taken, err := x.take(row, e, r.From)
+			taken, err := x.take(row, e)
 			if err != nil {
 				return x, err
 			}
@@ -101,19 +122,32 @@ func (r Request) Resolve(base Settings) (Resolved, error) {
 	return x, nil
 }
 
-// entriesOf returns each element of a list, or else the values of a setting with the one that counts first.
-func (r Request) entriesOf(row Row) (all []Entry) {
-	for _, e := range r.Entries {
-		if e.Value == "" && row.IsSwitch() {
-			e.Value = "true"
-		}
-		if e.Name != row.Name || e.Value == "" && e.Source.IsShared() {
+// validElements returns an entry for each value or element of a list, in its canonical spelling. It checks all values, also
+// those that are overridden or do not apply, so that a typing error fails the first test that meets it.
+func validElements(entries []Entry) (all []Entry, err error) {
+	for _, e := range entries {
+		row, known := Find(e.Name)
+		if !known { // for checkNames
+			all = append(all, e)
 			continue
 		}
-		for _, e.Value = range row.elements(e.Value) {
+		values, err := row.values(e)
+		if err != nil {
+			return nil, e.invalid(err)
+		}
+		for _, e.Value = range values {
+			if err := row.field(new(Settings)).set(e.Value); err != nil {
+				return nil, e.invalid(err)
+			}
 			all = append(all, e)
 		}
 	}
+	return all, nil
+}
+
+// entriesOf returns the elements of a list, or else the values of a setting with the one that counts first.
+func (r Request) entriesOf(row Row) []Entry {
+	all := slices.DeleteFunc(slices.Clone(r.Entries), func(e Entry) bool { return e.Name != row.Name })
 	slices.SortStableFunc(all, func(a, b Entry) int { return cmp.Compare(a.Source, b.Source) })
 	if !row.IsList() {
 		slices.Reverse(all)
@@ -121,18 +155,12 @@ func (r Request) entriesOf(row Row) (all []Entry) {
 	return all
 }
 
-// take sets a value if it applies to the test.
-func (x *Resolved) take(row Row, e Entry, from FrontEnd) (bool, error) {
-	alone := row.field(new(Settings))
-	switch err := alone.set(e.Value); {
-	case err != nil && from.Forgives(e):
-		x.Warnings = append(x.Warnings, e.Ignored(err.Error()))
-		return false, nil
-	case err != nil:
-		return false, e.invalid(err)
-	case e.Source == File && row.NotInFiles != "":
+// take sets a valid value if it applies to the test.
+func (x *Resolved) take(row Row, e Entry) (bool, error) {
+	if e.Source == File && row.NotInFiles != "" {
 		return false, e.invalid(errors.New(row.NotInFiles))
 	}
+	alone := row.parsed(e.Value)
 	lacking := row.Needs &^ x.Facts
 	if row.needsOf != nil {
 		lacking |= row.needsOf(alone.String()) &^ x.Facts
@@ -182,7 +210,7 @@ func (r Request) Fit(build func(Request) error) error {
 			continue
 		}
 		if err := build(fitting.With(0, e)); err != nil {
-			fitting = fitting.Ignore(e, "it does not fit this test: "+err.Error())
+			fitting = fitting.ignore(e, "it does not fit this test: "+err.Error())
 		} else {
 			fitting = fitting.With(0, e)
 		}

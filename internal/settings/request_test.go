@@ -45,7 +45,7 @@ func TestPrecedence(t *testing.T) {
 		want    map[string]string
 	}{
 		{[]Entry{entry(Variable, "settle=3s"), entry(Test, "settle=2s"), entry(File, "settle=1s")}, map[string]string{"settle": "3s"}},
-		{[]Entry{entry(Flag, "workers=2"), entry(Variable, "workers=many")}, map[string]string{"workers": "2"}},
+		{[]Entry{entry(Flag, "workers=2"), entry(Variable, "workers=9")}, map[string]string{"workers": "2"}},
 		{[]Entry{entry(Option, "workers="), entry(Test, "workers=2")}, map[string]string{"workers": "2"}},
 		{[]Entry{entry(Test, "strict"), entry(Variable, "strict=0")}, map[string]string{}},
 		{[]Entry{entry(Test, "with=thorough"), entry(Variable, "thorough=0")}, map[string]string{"with": "thorough"}},
@@ -82,40 +82,6 @@ func TestAVariableThatContradictsOneTestIsLeftOut(t *testing.T) {
 	require.Contains(t, x.Warnings[0].Message, "too short")
 	require.EqualError(t, strict.With(0, entry(Flag, "duration=1s")).Fit(build), "too short")
 	require.ErrorContains(t, strict.With(0, entry(Option, "duration=1")).Fit(build), "with a unit")
-}
-
-func TestAnInvalidValueIsIgnoredWhereReleasesIgnoredIt(t *testing.T) {
-	for _, c := range []struct {
-		from    FrontEnd
-		entry   Entry
-		ignored bool
-	}{
-		{Command, entry(Variable, "workers=auto"), true},
-		{Command, entry(Variable, "thorough=very"), false},
-		{Command, entry(Option, "duration=60"), false},
-		{GoTest, entry(Variable, "duration=60"), true},
-		{GoTest, entry(Variable, "workers=auto"), false},
-		{JUnit, entry(Option, "duration=60"), true},
-		{JUnit, entry(Option, "workers=auto"), false},
-		{JUnit, entry(Test, "duration=60"), false},
-	} {
-		x, err := Request{From: c.from}.With(Everything, entry(File, "workers=2"), c.entry).Resolve(Settings{})
-		require.Equal(t, c.ignored, err == nil, c)
-		if c.ignored {
-			assert.Equal(t, map[string]string{"workers": "2"}, x.Texts())
-			assert.Contains(t, x.Warnings[0].Message, c.entry.Name+" is ignored: it must be")
-		}
-	}
-}
-
-func TestAMisspelledVariableGetsTheNearestName(t *testing.T) {
-	for wrong, meant := range map[string]string{"DURATON": "DURATION", "WIHT": "WITH", "KILLS": "WITH=kills", "SERVERS": "ENSEMBLE"} {
-		x := resolve(t, Everything, FromVariables([]string{"ZOOBREAK_" + wrong + "=1"})...)
-		require.Contains(t, x.Warnings[0].Message, "did you mean ZOOBREAK_"+meant+"?")
-	}
-	for _, other := range strings.Fields("WORKER EXACT DIR OUT PLAN PLANS TIER NAME REAL REPORT SCHEDULE CHECKER_IN VERSION") {
-		assert.Empty(t, FromVariables([]string{"ZOOBREAK_" + other + "=1"}))
-	}
 }
 
 func TestAPassCountsOnlyUnderSettingsThatAskAsMuch(t *testing.T) {

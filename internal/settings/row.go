@@ -108,6 +108,34 @@ func (r Row) elements(text string) []string {
 	return []string{text}
 }
 
+// values returns what an entry gives the setting: nothing, one value, or the elements of a list. Keywords lose their
+// spaces and capitals, while patterns stay exact.
+func (r Row) values(e Entry) ([]string, error) {
+	trimmed := strings.TrimSpace(e.Value)
+	switch {
+	case trimmed == "" && r.IsSwitch():
+		return []string{"true"}, nil
+	case trimmed == "" && e.Source.IsShared():
+		return nil, nil
+	}
+	switch v := r.field(new(Settings)).(type) {
+	case patterns:
+		if e.Source > Test {
+			return unpackPatterns(e.Value)
+		}
+		return []string{e.Value}, nil
+	case text:
+		return []string{e.Value}, nil
+	case names:
+		return v.split(trimmed), nil
+	case strategies:
+		return []string{strings.Join(words(strings.ToLower(trimmed)), ",")}, nil
+	case date: // it reads any case, and printed commands repeat it
+		return []string{trimmed}, nil
+	}
+	return []string{Keyword(trimmed)}, nil
+}
+
 // Usage returns the help with the default.
 func (r Row) Usage() string {
 	if r.Default == "" {

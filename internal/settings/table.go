@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/warnings"
@@ -99,7 +100,7 @@ var Rows = []Row{
 	{
 		Name: "with", Help: "add modes of faults, such as thorough, kills, pauses or threads", sample: "moves",
 		Affects: Draws, MoreIsHarsher: true, Needs: OwnTest, needsOf: needsOfMode,
-		field: func(s *Settings) value { return names{&s.With, CheckMode} },
+		field: func(s *Settings) value { return names{&s.With, CheckMode, strings.ToLower} },
 	},
 	{
 		Name: "thorough", Help: "add the mode thorough: what production can do over minutes",
@@ -108,8 +109,8 @@ var Rows = []Row{
 	},
 	{
 		Name: "without", Help: "leave out kinds of fault, such as expire", sample: "expire",
-		Affects: Draws, Needs: OwnTest,
-		field: func(s *Settings) value { return names{&s.Without, checkKind} },
+		Affects: Draws, Needs: OwnTest, needsOf: needsOfKind,
+		field: func(s *Settings) value { return names{&s.Without, checkKind, foldKind} },
 	},
 	{
 		Name: "longest-outage", Help: "the longest that a fault lasts; giving up within it is a finding",
@@ -165,7 +166,7 @@ var Rows = []Row{
 	{
 		Name: "strategy", Help: "swarm, uniform, priorities, dense, aftershocks, crashes, branches, guided or portfolio; several with commas", Default: "swarm",
 		Affects: Hunt, sample: "dense",
-		field: func(s *Settings) value { return text{&s.Strategy, "names"} },
+		field: func(s *Settings) value { return strategies{text{&s.Strategy, "names"}} },
 	},
 	{
 		Name: "workers", Help: "how many runs happen at once (one for each processor)",
@@ -190,7 +191,7 @@ var Rows = []Row{
 	{
 		Name: "packages", Help: "the installed Java or Python packages under test",
 		Affects: Draws | Reports, Needs: RealProcesses,
-		field: func(s *Settings) value { return names{&s.Packages, checkPackage} },
+		field: func(s *Settings) value { return names{to: &s.Packages, check: checkPackage} },
 	},
 	{
 		Name: "cover", Help: "measure code coverage, and list the error handling that no run reached",

@@ -36,16 +36,30 @@ type toggle struct{ to *bool }
 func (toggle) form() string { return "" }
 
 func (v toggle) set(text string) error {
-	switch strings.ToLower(text) {
+	switch text {
 	case "1", "t", "true", "yes", "on":
 		*v.to = true
 	case "0", "f", "false", "no", "off":
 		*v.to = false
 	default:
-		return mustBe("1 or 0, or true or false")
+		return mustBe("1 or 0, or true or false" + suggestion(text, switchWords))
 	}
 	return nil
 }
+
+// switchWords has no digits, to which every other digit would be close.
+var switchWords = []string{"true", "false", "yes", "no", "on", "off"}
+
+// ParseSwitch reads the value of a switch that is no setting, as a setting would.
+func ParseSwitch(text string) (on bool, err error) {
+	if err := (toggle{&on}).set(Keyword(text)); err != nil {
+		return false, fmt.Errorf("%q is invalid; %w", text, err)
+	}
+	return on, nil
+}
+
+// Keyword returns the canonical spelling of a keyword.
+func Keyword(text string) string { return strings.ToLower(strings.TrimSpace(text)) }
 
 func (v toggle) String() string { return unlessZero(*v.to) }
 
@@ -74,7 +88,7 @@ func (v choice) form() string { return v.on + "|" + v.off }
 
 func (v choice) set(text string) error {
 	if text != v.on && text != v.off {
-		return mustBe(v.on + " or " + v.off)
+		return mustBe(v.on + " or " + v.off + suggestion(text, []string{v.on, v.off}))
 	}
 	*v.to = text == v.on
 	return nil
@@ -99,7 +113,7 @@ func (v strictness) set(text string) error {
 	case text == "2":
 		*v.to = warnings.Level2
 	case toggle{&on}.set(text) != nil:
-		return mustBe("0, 1 or 2, or true or false")
+		return mustBe("0, 1 or 2, or true or false" + suggestion(text, switchWords))
 	case on:
 		*v.to = warnings.Level1
 	default:
@@ -222,12 +236,21 @@ func needsOfSeeds(text string) Needs { return Regression.If(text == NoSeeds) }
 type names struct {
 	to    *[]string
 	check func(name string) error
+	fold  func(name string) string // to its canonical spelling; nil if letter case matters
 }
 
 func (names) form() string     { return "names" }
 func (v names) String() string { return strings.Join(slices.Sorted(slices.Values(*v.to)), ",") }
 
-func (names) split(text string) []string {
+func (v names) split(text string) []string {
+	all := words(text)
+	for i := 0; v.fold != nil && i < len(all); i++ {
+		all[i] = v.fold(all[i])
+	}
+	return all
+}
+
+func words(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || unicode.IsSpace(r) })
 }
 
@@ -243,12 +266,27 @@ func add(to *[]string, element string) {
 	}
 }
 
-func checkKind(name string) error {
-	if _, known := fault.Describe(fault.Kind(name)); !known {
-		return fmt.Errorf("no fault is called %q; see: zoobreak list faults", name)
+// foldKind leaves the name of a custom fault, which has a dot, as its author wrote it.
+func foldKind(name string) string {
+	if strings.Contains(name, ".") {
+		return name
 	}
-	return nil
+	return strings.ToLower(name)
 }
+
+// checkKind admits a custom fault that this program does not know: the tests of another package may register it.
+func checkKind(name string) error {
+	if _, known := fault.Describe(fault.Kind(name)); known || fault.Kind(name).Foreign() {
+		return nil
+	}
+	var all []string
+	for _, info := range slices.Concat(fault.Kinds(), fault.Optional()) {
+		all = append(all, string(info.Kind))
+	}
+	return fmt.Errorf("no fault is called %q; see: zoobreak list faults%s", name, suggestion(name, all))
+}
+
+func needsOfKind(name string) Needs { return Registered.If(fault.Kind(name).Foreign()) }
 
 var packageName = regexp.MustCompile(`^[\pL\pN_$]+(\.[\pL\pN_$]+)*$`)
 
@@ -259,14 +297,21 @@ func checkPackage(name string) error {
 	return nil
 }
 
-// patterns may contain commas, so each is given alone.
-type patterns struct{ to *[]string }
+// strategies names one strategy of package search, or a mixture.
+type strategies struct{ text }
 
-func (patterns) form() string               { return "pattern" }
-func (patterns) split(text string) []string { return []string{text} }
-func (v patterns) String() string           { return strings.Join(*v.to, "\n") }
+// Strategies are the names that the setting strategy takes.
+var Strategies = []string{"portfolio", "swarm", "uniform", "priorities", "dense", "aftershocks", "crashes", "branches", "guided"}
 
-func (v patterns) set(pattern string) error {
-	add(v.to, pattern)
-	return nil
+func (v strategies) set(text string) error {
+	all := words(text)
+	for i, name := range all {
+		switch {
+		case !slices.Contains(Strategies, name):
+			return fmt.Errorf("no strategy is called %q; there are %s%s", name, strings.Join(Strategies, ", "), suggestion(name, Strategies))
+		case name == "portfolio" && len(all) > 1 || slices.Contains(all[:i], name):
+			return fmt.Errorf("%s cannot be combined with others, or is named twice", name)
+		}
+	}
+	return v.text.set(text)
 }

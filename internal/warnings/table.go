@@ -295,7 +295,7 @@ var weaknesses = []Row{
 	},
 	{
 		SettingIgnored, Weakens, Lax, "Setting has no effect",
-		"A setting is misspelled, or does not apply to this test.",
+		"A setting does not apply to this test.",
 		"Correct or remove it.",
 	},
 	{

@@ -164,6 +164,9 @@ func decode(text []byte, dir string, added additions) (*File, error) {
 		}
 		return nil, suggestSetting(err)
 	}
+	for i, mode := range f.With {
+		f.With[i] = settings.Keyword(mode)
+	}
 	if path, err := f.loadImages(dir); err != nil {
 		return nil, jsonplace.At(text, path, err)
 	}

@@ -144,7 +144,9 @@ type checkSet string
 const allChecks checkSet = "all"
 
 func (c *checkSet) UnmarshalJSON(b []byte) error {
-	set, known := map[string]checkSet{`"all"`: allChecks, `"default"`: ""}[string(b)]
+	var name string
+	_ = json.Unmarshal(b, &name) // any other type leaves it empty, which is unknown
+	set, known := map[string]checkSet{"all": allChecks, "default": ""}[settings.Keyword(name)]
 	if *c = set; !known {
 		return errors.New("it must be all or default; to leave one rule out of all, accept its findings; a command belongs under check")
 	}

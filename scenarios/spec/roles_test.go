@@ -77,6 +77,7 @@ func TestAMistakeInARoleHasItsLine(t *testing.T) {
 		role + "    name: b\n":          "line 4, roles[0].name",
 		role + role[7:]:                 `line 4, roles[1].name: there are two roles called "a"`,
 		role + "with: [kill]\n":         `line 4, with[0]: "kill" is not among`,
+		role + "with: [Kills, x]\n":     `line 4, with[1]: "x" is not among`,
 		role + "probe: sleep 1\n":       "line 4, probe: a probe needs a role with server: true",
 		role + "clients: 2\n":           "line 4, clients",
 		role + "like: servers\n":        "line 4, like",

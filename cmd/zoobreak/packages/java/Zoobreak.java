@@ -689,9 +689,8 @@ public final class Zoobreak {
             flags.add("--settings-from=option");
             settingsAmong(System.getProperties().stringPropertyNames())
                 .forEach(name -> flags.add("--set=" + name + "=" + System.getProperty(PREFIX + name)));
-            // Builds rely on these two rules: a time beats seeds from any source, and most words turn these switches on.
+            // The build's time beats its seeds, wherever each is given.
             get("for").ifPresent(time -> flags.add("--set=for=" + time));
-            Stream.of("no-faults", "keep-going", "thorough").filter(this::isOn).forEach(name -> flags.add("--set=" + name));
             return flags;
         }
 
@@ -706,13 +705,20 @@ public final class Zoobreak {
         Optional<String> get(String name) {
             String variable = "ZOOBREAK_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
             return Stream.of(System.getProperty(PREFIX + name), System.getenv(variable), configured(name))
-                .filter(value -> value != null && !value.isEmpty()).findFirst();
+                .filter(value -> value != null && !value.trim().isEmpty()).findFirst();
         }
 
-        /** An option without a value is on, as in -Dzoobreak.no-faults. */
+        /** An option without a value is on, as in -Dzoobreak.real. */
         boolean isOn(String name) {
-            return "".equals(System.getProperty(PREFIX + name))
-                || get(name).map(value -> !value.matches("(?i)0|f|false|no|off")).orElse("".equals(configured(name)));
+            if ("".equals(System.getProperty(PREFIX + name))) {
+                return true;
+            }
+            String value = get(name).orElse("".equals(configured(name)) ? "true" : "false").trim();
+            boolean isOn = value.matches("(?i)1|t|true|yes|on");
+            if (!isOn && !value.matches("(?i)0|f|false|no|off")) {
+                throw new IllegalArgumentException(PREFIX + name + " is \"" + value + "\"; it must be true or false");
+            }
+            return isOn;
         }
 
         private String configured(String name) { return configuration.apply(PREFIX + name).map(String::trim).orElse(null); }

@@ -31,21 +31,6 @@ def test_a_conftest_can_load_the_plugin(project):
     assert "1 passed" in project.pytest("--zoobreak-strict", PYTEST_PLUGINS="").stdout
 
 
-@pytest.mark.parametrize("plugin", [None, "xdist"])
-def test_an_option_is_a_text_and_a_list(project, plugin):
-    project.write("test_a.py", """
-        def test_it(pytestconfig):
-            seeds, workers = pytestconfig.getoption("--zoobreak-seeds"), pytestconfig.option.zoobreak_workers
-            assert seeds == "1..20" and ".." in seeds and seeds.split("..") == ["1", "20"] and int(workers) == 12
-            assert seeds == ["1..20"] and list(workers) == ["3", "12"] and workers[-1] == "12" and len(seeds) == 1 and "1" not in workers
-            assert isinstance(seeds, list) and seeds + ["7"] == ["1..20", "7"] and ["7"] + seeds == ["7", "1..20"]
-            assert __import__("json").dumps(seeds) == '["1..20"]' and __import__("copy").deepcopy(workers).pop() == "12"
-            assert "of " + workers == f"of {workers}" == "of 12" and pytestconfig.getoption("--zoobreak-for") is None
-    """)
-    flags = ["-p", pytest.importorskip("xdist.plugin").__name__, "-n1"] if plugin else []
-    assert "1 passed" in project.pytest(*flags, "--zoobreak-seeds=1..20", "--zoobreak-workers=3", "--zoobreak-workers=12").stdout
-
-
 @pytest.mark.parametrize("conftest", ["", "os.makedirs('results', exist_ok=True); open(os.devnull, 'w').close()"])
 def test_a_client_gets_an_argument_that_is_computed_from_a_variable(project, conftest):
     project.write("conftest.py", conftest)

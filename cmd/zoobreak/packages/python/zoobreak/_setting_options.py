@@ -2,15 +2,12 @@
 from __future__ import annotations
 
 from collections.abc import Generator
-from typing import Any
 
 import pytest
 
 from ._table import LEVELS, SETTINGS
 
 PLUGIN = "zoobreak-setting-options"  # the name under which SettingOptions is registered
-# Projects read these both as a text and as a list.
-ONCE_TEXTS = ("seeds", "for", "workers")
 
 
 def _option(name: str) -> str:
@@ -56,20 +53,6 @@ class SettingOptions:
             group.addoption(f"{_option(name)}={level}", action="store_const", const=level, dest=_destination(name), default=False,
                             help=f"the same at level {level}")
 
-    def configure(self, config: pytest.Config) -> None:
-        for name in ONCE_TEXTS:
-            values = getattr(config.option, _destination(name), None)
-            if name in self.names and isinstance(values, list) and values:
-                setattr(config.option, _destination(name), _Values(values))
-
-    pytest_configure = pytest.hookimpl(tryfirst=True)(configure)
-
-    def send_to_workers(self, config: pytest.Config) -> None:
-        """xdist can send only built-in types."""
-        vars(config.option).update({name: list(value) for name, value in vars(config.option).items() if isinstance(value, _Values)})
-
-    pytest_xdist_setupnodes = pytest.hookimpl(optionalhook=True)(send_to_workers)
-
     def given(self, config: pytest.Config) -> dict[str, object]:
         return {name: config.getoption(_option(name)) or None for name in self.names}
 
@@ -78,38 +61,3 @@ def _without_options(args: list[str]) -> list[str]:
     options = [_option(name) for name in SETTINGS]
     valued = [_option(name) for name, (form, _) in SETTINGS.items() if form]
     return [word for before, word in zip(["", *args], args) if before not in valued and str(word).partition("=")[0] not in options]
-
-
-class _Values(list[str]):
-    """The values of an option. Where a list has no answer, and for str(), it stands for the text of the last one."""
-
-    def __str__(self) -> str:
-        return "".join(self[-1:])
-
-    def __int__(self) -> int:
-        return int(str(self))
-
-    def __float__(self) -> float:
-        return float(str(self))
-
-    def __getattr__(self, name: str) -> object:
-        if name.startswith("_"):  # such as the protocol of pickle
-            raise AttributeError(name)
-        return getattr(str(self), name)
-
-    def __add__(self, other: Any) -> Any:  # no type fits both a text and a list
-        return str(self) + other if isinstance(other, str) else list(self) + other
-
-    def __radd__(self, other: object) -> object:
-        return other + str(self) if isinstance(other, str) else NotImplemented
-
-    def __contains__(self, part: object) -> bool:
-        if isinstance(part, str) and not part[:1].isdigit():  # each value begins with a digit, so this is a separator or a unit
-            return part in str(self)
-        return part in list(self)
-
-    def __eq__(self, other: object) -> bool:
-        return other in (str(self), list(self))
-
-    def __ne__(self, other: object) -> bool:
-        return not self == other

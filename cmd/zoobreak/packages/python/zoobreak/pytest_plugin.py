@@ -30,6 +30,7 @@ from ._options import CommandLine
 from ._output import keep_descriptors
 from ._plans import orphaned_plans, plans_of
 from ._scope import idle_properties, left_out, properties_of
+from ._spelling import Spelling
 
 INNER_PLUGIN = "zoobreak-inner"  # the name under which Inner is registered
 COLLECTED = pytest.StashKey[list[pytest.Item]]()  # of the configuration: all tests, also those that are not selected
@@ -80,6 +81,7 @@ def repeated(flag: str, values: str | Iterable[str]) -> list[str]:
 def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
     pluginmanager.register(CommandLine(parser), COMMAND_LINE)
     pluginmanager.register(_setting_options.SettingOptions(parser, pluginmanager), _setting_options.PLUGIN)
+    pluginmanager.register(Spelling())
     if "ZOOBREAK_INSTANCE" in os.environ:  # this hook is the first, and pytest has not begun to capture
         keep_descriptors()
     _variables.forbid_effects()

@@ -166,7 +166,7 @@ class HuntTest {
         LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(selectClass(Samples.Options.class))
             .configurationParameter("zoobreak.settle", "9s")
             .configurationParameter("zoobreak.seeds", "4").configurationParameter("zoobreak.no-faults", "").build());
-        assertTrue(flags("--").containsAll(Arrays.asList("--set=seeds=4", "--set=no-faults", "--set=workers=1")), flags("--").toString());
+        assertTrue(flags("--").containsAll(Arrays.asList("--set=seeds=4", "--set=no-faults=", "--set=workers=1")), flags("--").toString());
         assertTrue(flags("--set").contains("--set=settle=9s"));
     }
 
