@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/cli/self"
+	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/realrun"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -24,7 +25,7 @@ func withoutSimulator(f framework, platform string, available func() error) *tes
 	if platform == "linux/arm64" {
 		why = available()
 	}
-	if why == nil {
+	if why == nil || errors.Is(why, trap.ErrReadOnlyCode) { // the user can change that, so the test fails with the remedy
 		return nil
 	}
 	r, option := &testResult{}, frameworkTerms[f].real

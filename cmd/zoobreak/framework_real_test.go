@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/host/trap"
 )
 
 func TestWithoutTheSimulatorATestIsSkippedExceptInCI(t *testing.T) {
@@ -26,6 +28,11 @@ func TestAKernelThatDoesNotFitOnArm64SkipsATest(t *testing.T) {
 	r := withoutSimulator("pytest", "linux/arm64", func() error { return errors.New("this kernel has pages of 16 KiB") })
 	assert.Equal(t, testSkipped, r.Verdict)
 	assert.Contains(t, r.Headline, "16 KiB")
+}
+
+func TestAKernelThatProtectsCodeSkipsNoTest(t *testing.T) {
+	t.Setenv("CI", "")
+	assert.Nil(t, withoutSimulator("pytest", "linux/arm64", func() error { return errors.Join(trap.ErrReadOnlyCode) }))
 }
 
 func TestAMacGetsTheCommandForAContainer(t *testing.T) {
