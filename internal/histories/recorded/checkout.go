@@ -48,7 +48,7 @@ func isNoName(name string) bool {
 
 // CheckoutFile is a file or directory that a run looked up. A plan may have hundreds, so each is stored as one line.
 type CheckoutFile struct {
-	Name     string // relative to the project, or else as programs see it
+	Name     string // relative to the project, or else as programs see it; "#" and a hash for a directory that the run did not enter
 	Mode     fs.FileMode
 	Modified int64  // the real time, in nanoseconds since 1970
 	Sum      uint32 // of the content, or of the names in a directory

@@ -121,7 +121,7 @@ func (v *View) absolute(name string) string {
 	if path.IsAbs(name) {
 		return path.Clean(name)
 	}
-	return path.Join(v.project, name)
+	return v.unmask(path.Join(v.project, name))
 }
 
 // see returns the attributes of a file for this run, which do not change once they have been shown.
@@ -190,12 +190,16 @@ func (v *View) Checkout() *recorded.Checkout {
 		return nil
 	}
 	var inside, outside []recorded.CheckoutFile
+	entered := v.enteredDirs()
 	for _, name := range slices.Sorted(maps.Keys(v.seen)) {
 		seen := v.seen[name]
 		f := recorded.CheckoutFile{Name: name, Mode: seen.mode.Perm(), Modified: seen.modified, Sum: v.summarize(seen.file).sum}
 		if Within(name, v.outermost) {
 			relative, _ := filepath.Rel(v.project, name)
 			f.Name = cmp.Or(relative, name)
+			if seen.mode.IsDir() && !entered[name] && !Within(v.project, name) {
+				f.Name = path.Join(path.Dir(f.Name), masked(path.Base(name)))
+			}
 			inside = append(inside, f)
 		} else {
 			outside = append(outside, f)

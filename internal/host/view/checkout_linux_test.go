@@ -76,6 +76,17 @@ func TestANewFileIsAnEditOfItsDirectory(t *testing.T) {
 	}
 }
 
+func TestAPlanHasTheTimeButNotTheNameOfADirectoryThatWasNotEntered(t *testing.T) {
+	origin, clone := tree(t, "src/private/a"), tree(t, "src/private/a")
+	require.NoError(t, os.Chtimes(origin+"/src/private", hour(1), hour(1)))
+	saved := save(t, origin, "/src/private")
+	require.Len(t, saved.Files, 1)
+	assert.Regexp(t, "^src/#[0-9a-f]{8}$", saved.Files[0].Name)
+	v := New(Config{Project: clone, Date: runDate, Saved: saved})
+	assert.True(t, timeOf(t, v, clone+"/src/private").Equal(v.Shifted(hour(1))))
+	assert.Equal(t, "src/private", save(t, origin, "/src/private", "/src/private/a").Files[0].Name)
+}
+
 func TestAPlanListsOnlyTheEditedFilesOfALibrary(t *testing.T) {
 	dir := tree(t, "node_modules/a/old.js")
 	write(t, dir+"/node_modules/a/old.js", "", hour(1))
