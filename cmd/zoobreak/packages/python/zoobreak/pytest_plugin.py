@@ -233,7 +233,6 @@ def hunt_item(item: pytest.Item, options: Options, handover: _existing.Handover,
     config, cwd = item.config, item.config.invocation_params.dir
     plans = plans_of(item)
     module = re.sub(r"^(\.\./)+", "", os.path.splitext(os.path.relpath(item.path, cwd))[0])
-    (cwd / "zoobreak-out").mkdir(exist_ok=True)  # Python lists the directory, so it must not change between two runs
     flags = [
         "--plans=" + os.path.relpath(plans, cwd),
         "--out=" + os.path.join("zoobreak-out", module, plans.name),
