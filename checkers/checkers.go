@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Checker judges one log. It keeps nothing between logs.
@@ -103,24 +102,20 @@ func (j judge) judge(e *Evidence, err error) outcome.Check {
 		r.log = e.Log
 		j.examine(e, r)
 	}
-	r.check.Excused = private.Of(r).Excused
+	r.check.Excused = r.Excused
 	r.check.Settle()
 	return r.check
 }
 
 // Result collects what one checker says about one log.
 type Result struct {
-	latest int // the index of the finding that Find was last called for
-	check  outcome.Check
-	rules  []Rule
-	log    *history.Log
-	resultPrivate
-}
-
-type resultPrivate = private.Field[struct {
+	latest     int // the index of the finding that Find was last called for
+	check      outcome.Check
+	rules      []Rule
+	log        *history.Log
 	Excused    []recorded.Excused
 	NextDefect string // the name of the library's defect that explains the next finding
-}]
+}
 
 // HostName returns what a message calls the process with a number as in history.Op.Client.
 func (r *Result) HostName(client int) string { return r.log.HostName(client) }
@@ -175,18 +170,18 @@ func (r *Result) Find(ruleID, shape string, class outcome.Class, evidence []uint
 		Checker: r.check.Name, Rule: rule.ID, Class: class, Signature: rule.ID + ": " + shape,
 		Message: fmt.Sprintf(format, args...), Quote: rule.Quote, Evidence: inOrder(evidence),
 	}
-	found.Defect, private.Of(r).NextDefect = private.Of(r).NextDefect, ""
+	found.Defect, r.NextDefect = r.NextDefect, ""
 	r.latest = slices.IndexFunc(r.check.Findings, func(f outcome.Finding) bool { return f.Signature == found.Signature })
 	if r.latest < 0 {
 		r.latest, r.check.Findings = len(r.check.Findings), append(r.check.Findings, found)
 		return
 	}
 	first := &r.check.Findings[r.latest]
-	repeats := private.Of(first).Repeats
+	repeats := first.Repeats
 	if class == outcome.Bug && first.Class == outcome.Limitation {
 		*first, found = found, *first
 	}
-	private.Of(first).Repeats = append(repeats, outcome.Finding{Class: found.Class, Message: found.Message, Evidence: found.Evidence, Defect: found.Defect})
+	first.Repeats = append(repeats, outcome.Finding{Class: found.Class, Message: found.Message, Evidence: found.Evidence, Defect: found.Defect})
 }
 
 // Headline names the anomaly that Find has just reported, in a few words. A signature keeps its first headline.

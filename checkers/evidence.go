@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -21,19 +20,16 @@ type Evidence struct {
 	// Died is where the lives of clients ended.
 	Died history.Deaths
 	cuts map[int][]uint64 // where clients were disconnected, in order
-	evidencePrivate
+	// Index is shared by all checkers of one history. It is set in the Evidence that a checker is given.
+	Index *held.Index
 }
-
-// evidencePrivate has the index that all checkers of one history share. It is set in the Evidence that a checker is given.
-type evidencePrivate = private.Field[struct{ Index *held.Index }]
 
 // index also works on an Evidence that was written as a literal.
 func (e *Evidence) index() *held.Index {
-	p := private.Of(e)
-	if p.Index == nil {
-		p.Index = held.Of(e.Log)
+	if e.Index == nil {
+		e.Index = held.Of(e.Log)
 	}
-	return p.Index
+	return e.Index
 }
 
 func gather(l *history.Log) (*Evidence, error) {

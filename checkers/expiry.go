@@ -2,7 +2,6 @@ package checkers
 
 import (
 	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // LeaseExpired takes the place of a lock rule's Threat in a history that has leases and no sessions.
@@ -23,6 +22,6 @@ func (r *Result) show(rule string, e excuses.Excuse, text string) {
 	if class, found := e.Class(); found {
 		r.Find(rule, e.Shape, class, e.Proof, "%s%s", text, e.How)
 	} else {
-		e.Count(&private.Of(r).Excused, rule, text+e.How, e.Proof)
+		e.Count(&r.Excused, rule, text+e.How, e.Proof)
 	}
 }

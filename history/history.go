@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -239,10 +238,11 @@ type Log struct {
 	// off for plans that were drawn without it.
 	ServerWaits bool `json:"-"`
 	seq         uint64
-	logPrivate
+	Unstored    `json:"-"`
 }
 
-type logPrivate = private.Field[struct {
+// Unstored is what the parts of a run tell each other through its log. No file has it.
+type Unstored struct {
 	// HoldRules lets a process hold several locks, and applies the same rules to locks and leadership. These can make a run
 	// longer too, so it is off for plans that were drawn without it.
 	HoldRules bool
@@ -264,7 +264,7 @@ type logPrivate = private.Field[struct {
 	// FailedLogs has the text of each TestFailed fact of a Go client that is a real process, and RaceLog their data races.
 	FailedLogs []string
 	RaceLog    string
-}]
+}
 
 // Handle finds an operation that has been called and may yet return.
 type Handle int
@@ -322,7 +322,7 @@ func (l *Log) told(op *Op) {
 func (l *Log) Fact(f Fact) {
 	f.Seq = l.Next()
 	f.Upgrade()
-	if g := f.Guest; g != nil && g.Whole != nil && (!private.Of(l).WholeData || string(g.Whole) == g.Data) {
+	if g := f.Guest; g != nil && g.Whole != nil && (!l.WholeData || string(g.Whole) == g.Data) {
 		g.Whole = nil
 	}
 	l.Facts = append(roomy(l.Facts), f)
@@ -380,7 +380,7 @@ func (l *Log) resume() {
 func (l *Log) Sorted() *Log {
 	ops := sortedByCall(l.Ops)
 	return &Log{Initial: l.relevantInitial(), Ops: ops, Facts: slices.Clip(l.Facts), Frames: slices.Clip(l.Frames), Disk: l.Disk, Exchanges: l.Exchanges, HalfOpen: l.HalfOpen, End: l.End,
-		Annotations: l.Annotations, logPrivate: l.logPrivate, seq: l.seq}
+		Annotations: l.Annotations, Unstored: l.Unstored, seq: l.seq}
 }
 
 // sortedByCall sorts indexes, because an Op is large, and a run asks for this each time that it looks for a stall.

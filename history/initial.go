@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -26,14 +25,9 @@ type Znode struct {
 	Data []byte `json:"data,omitempty"`
 	// Restricted says that its ACL does not let everybody read.
 	Restricted bool `json:"restricted,omitempty"`
-	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-	znodePrivate
+	// Stat is for the properties of a test, which alone read it.
+	Stat wire.Stat `json:"-"`
 }
-
-// znodePrivate has the node's whole stat, which only the properties of a test read. It is not stored.
-//
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type znodePrivate = private.Field[wire.Stat]
 
 // ZooKeeperVersion returns the release that the servers behaved like.
 func (l *Log) ZooKeeperVersion() wire.Version {

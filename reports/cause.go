@@ -83,7 +83,7 @@ func (n *narrator) markLoss(events []event, f Finding) []event {
 }
 
 // SuspectFault returns the position of the fault that a run must do without to confirm the cause of a finding, or 0.
-func (d *decodedTraffic) SuspectFault(f Finding) uint64 {
+func (f Finding) SuspectFault() uint64 {
 	n := newNarrator(f)
 	if f.Finding.Cause == 0 && !n.isStall() {
 		return 0

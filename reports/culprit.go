@@ -34,11 +34,8 @@ func (f Finding) hasSites() bool {
 	return a != nil && len(a.Stacks) > 0
 }
 
-// moduleMethods are those of a Finding that only this module may call.
-type moduleMethods struct{}
-
 // OffendingCall returns the whole stack around Finding.Line, innermost first: the frames of libraries, and then all of the user's.
-func (moduleMethods) OffendingCall(f Finding) []recorded.Line {
+func (f Finding) OffendingCall() []recorded.Line {
 	if !f.hasSites() {
 		return nil
 	}
@@ -106,7 +103,7 @@ func (f Finding) defectLines() string {
 }
 
 // Lead is what the reports in text say about where to look.
-func (moduleMethods) Lead(f Finding) string { return tell(f).leadText(f, true) }
+func (f Finding) Lead() string { return tell(f).leadText(f, true) }
 
 func (t timeline) leadText(f Finding, brief bool) string {
 	var b strings.Builder

@@ -59,7 +59,7 @@ type Finding struct {
 	// that was not compared.
 	OnlyWithFaults []uint64
 
-	findingPrivate
+	decoded decodedTraffic
 }
 
 // Explanation is what there is to know of a rule, a mistake or a bug.

@@ -12,7 +12,7 @@ type placedLead struct {
 }
 
 // Leads returns those that the report of a stall shows, and all from which it has chosen.
-func (moduleMethods) Leads(f Finding) (shown, candidates []placedLead) {
+func (f Finding) Leads() (shown, candidates []placedLead) {
 	if !f.hasSites() {
 		return nil, nil
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -22,8 +21,7 @@ type Scope struct {
 
 	failures []string // the parts of Covers
 
-	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-	scopePrivate
+	silent silentClients
 }
 
 const (
@@ -212,7 +210,7 @@ func (s *Scope) addSilentClient(r outcome.RoleEnding, examined map[string]int) {
 		text += ", and what its traffic shows"
 	}
 	s.Unchecked = append(s.Unchecked, text)
-	silent := private.Of(s)
+	silent := &s.silent
 	silent.roles, silent.lines = append(silent.roles, r.Role), append(silent.lines, text)
 	if r.Terminated > 0 {
 		s.Unchecked = append(s.Unchecked, stillRunning(r.Role, flagOrField))
@@ -237,7 +235,7 @@ func (s *Scope) addServers(names string, examined map[string]int, declares bool)
 		s.Unchecked = append(s.Unchecked, "the data that "+names+" keeps outside ZooKeeper: no client recorded reads or writes")
 	default:
 		s.Unchecked = append(s.Unchecked, "the data in "+names+": no client recorded reads or writes, so "+only)
-		private.Of(s).servers, private.Of(s).serversLine = names, s.Unchecked[len(s.Unchecked)-1]
+		s.silent.servers, s.silent.serversLine = names, s.Unchecked[len(s.Unchecked)-1]
 	}
 }
 
@@ -259,8 +257,8 @@ func (s *Scope) addUndeclared(examined map[string]int, declared outcome.Declared
 		}
 	}
 	if len(topics) > 0 {
-		private.Of(s).undeclared = "what no program declared: " + strings.Join(topics, "; ")
-		s.Unchecked = append(s.Unchecked, private.Of(s).undeclared)
+		s.silent.undeclared = "what no program declared: " + strings.Join(topics, "; ")
+		s.Unchecked = append(s.Unchecked, s.silent.undeclared)
 	}
 }
 
@@ -320,9 +318,6 @@ func (s *Scope) addIgnored(declared outcome.Declared) {
 	}
 }
 
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type scopePrivate = private.Field[silentClients]
-
 // silentClients has the roles that declared nothing, each with the line that says so.
 type silentClients struct {
 	roles, lines []string
@@ -340,19 +335,19 @@ const flagOrField = "--finish or finish: true"
 
 // InFramework returns the scope for a user of JUnit or pytest, who gives no flags. Test is the role that runs the test's own
 // code, if one does: its assertions are checked although it declares nothing.
-func (c silentClients) InFramework(s Scope, test string) *Scope {
+func (s Scope) InFramework(test string) *Scope {
 	s.Unchecked = slices.Clone(s.Unchecked)
-	for i, role := range c.roles {
+	for i, role := range s.silent.roles {
 		if role == test {
-			s.Unchecked = slices.DeleteFunc(s.Unchecked, func(line string) bool { return line == c.lines[i] || line == stillRunning(role, flagOrField) })
+			s.Unchecked = slices.DeleteFunc(s.Unchecked, func(line string) bool { return line == s.silent.lines[i] || line == stillRunning(role, flagOrField) })
 		} else if at := slices.Index(s.Unchecked, stillRunning(role, flagOrField)); at >= 0 {
 			s.Unchecked[at] = stillRunning(role, "finish: true")
 		}
 	}
-	if at := slices.Index(s.Unchecked, c.serversLine); at >= 0 && test != "" {
-		s.Unchecked[at] = beyondPrograms(c.servers)
+	if at := slices.Index(s.Unchecked, s.silent.serversLine); at >= 0 && test != "" {
+		s.Unchecked[at] = beyondPrograms(s.silent.servers)
 	}
-	if test != "" && !c.failed {
+	if test != "" && !s.silent.failed {
 		s.Checked = append(slices.Clip(s.Checked), "no assertion of the test fails")
 	}
 	return &s

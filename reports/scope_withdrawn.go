@@ -10,7 +10,7 @@ import (
 )
 
 // Withdraw removes the claims of checkers whose violations were accepted, or only warned of.
-func (c *silentClients) Withdraw(s *Scope, checkers []string) {
+func (s *Scope) Withdraw(checkers []string) {
 	for _, name := range checkers {
 		claims, failures := []string{cmp.Or(correct.Checker(name), "the check "+name)}, []string(nil)
 		for _, check := range programChecks {
@@ -24,8 +24,8 @@ func (c *silentClients) Withdraw(s *Scope, checkers []string) {
 			}
 		}
 		if name == processChecker || name == "background-crash" {
-			claims, failures, c.failed = append(claims, noCrashes, noOtherCrashes), append(failures, "a crash", "a hang", "a declared failure"), true
-			for _, role := range c.roles {
+			claims, failures, s.silent.failed = append(claims, noCrashes, noOtherCrashes), append(failures, "a crash", "a hang", "a declared failure"), true
+			for _, role := range s.silent.roles {
 				claims = append(claims, role+finishes)
 			}
 		}
@@ -35,12 +35,12 @@ func (c *silentClients) Withdraw(s *Scope, checkers []string) {
 }
 
 // Gaps returns the entries of Unchecked that a short result needs. That a program has no lock is no news to its author.
-func (c *silentClients) Gaps(s *Scope) []string {
-	return slices.DeleteFunc(slices.Clone(s.Unchecked), func(line string) bool { return line == c.undeclared })
+func (s *Scope) Gaps() []string {
+	return slices.DeleteFunc(slices.Clone(s.Unchecked), func(line string) bool { return line == s.silent.undeclared })
 }
 
 // Forget removes an assertion that is not the user's.
-func (*silentClients) Forget(s *Scope, a outcome.Assertion) {
+func (s *Scope) Forget(a outcome.Assertion) {
 	s.Checked = slices.DeleteFunc(s.Checked, func(claim string) bool { return claim == heldText(a) })
 }
 

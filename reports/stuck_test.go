@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 func (s *script) due(client int, id string) uint64 {
@@ -58,7 +57,7 @@ func TestADeadlineFollowsItsIdThroughRepliesAndLogLines(t *testing.T) {
 
 func TestALostReplyIsTheCauseOnlyIfThePlanNeedsItsFault(t *testing.T) {
 	f, fault := lostJob()
-	require.Equal(t, fault, private.Of(&f).SuspectFault(f))
+	require.Equal(t, fault, f.SuspectFault())
 	assert.NotContains(t, screen(t, f), causeMark)
 	f.Finding.NeededFault = fault
 	assert.Regexp(t, `LPOP jobs => job-7.*<- the cause`, screen(t, f))

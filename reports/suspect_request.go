@@ -9,7 +9,7 @@ import (
 
 // SuspectRequest returns the sign and the kind of request of a stall's first lead, or else 0 and the kind of the request that breaks
 // the rule. It needs no call sites. The kind is empty if there is no such request.
-func (moduleMethods) SuspectRequest(f Finding) (sign int, kind string) {
+func (f Finding) SuspectRequest() (sign int, kind string) {
 	t := tell(f)
 	for _, l := range t.cause.Leads {
 		if t.blames && l.Request != nil {

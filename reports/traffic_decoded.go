@@ -2,17 +2,10 @@ package reports
 
 import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 )
-
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type findingPrivate = private.Field[struct {
-	decodedTraffic
-	moduleMethods
-}]
 
 // decodedTraffic is the capture of a run with its calls. Each format needs them, and decoding costs more than all the rest of a
 // report. So whoever renders several calls Decode once. Reports change nothing in it.
@@ -24,7 +17,8 @@ type decodedTraffic struct {
 }
 
 // Decode reads the capture of a finding, unless that has been done.
-func (d *decodedTraffic) Decode(f Finding) {
+func (f *Finding) Decode() {
+	d := &f.decoded
 	if d.capture != nil || !f.hasTraffic() {
 		return
 	}
@@ -42,9 +36,13 @@ func (d *decodedTraffic) Decode(f Finding) {
 	}
 }
 
+// ShareRun gives a finding the history, the messages and the decoded traffic of another finding of its run.
+func (f *Finding) ShareRun(other Finding) {
+	f.Outcome.History, f.Messages, f.decoded = other.Outcome.History, other.Messages, other.decoded
+}
+
 // traffic has no capture if the finding has none, or a damaged one.
 func (f Finding) traffic() *decodedTraffic {
-	d := &private.Of(&f).decodedTraffic
-	d.Decode(f)
-	return d
+	f.Decode()
+	return &f.decoded
 }

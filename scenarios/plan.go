@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -25,7 +24,10 @@ const PlanVersion = 1
 // Plan is one drawn instance of a scenario: everything that a run depends on, as data.
 // Equal plans of an exact scenario run alike, event for event. Plans can be edited.
 type Plan struct {
-	planPrivate
+	// OtherRules replaces those of the plan's engine, for the test that each rule is guarded by a pin.
+	OtherRules *engine.Rules `json:"-"`
+
+	realTime bool // its clients are plain processes
 
 	Version        int            `json:"version"`
 	Scenario       string         `json:"scenario"`
@@ -142,7 +144,7 @@ var planDecoder = jsonplace.Prepared[Plan](jsonplace.Decoder{IgnoreCase: true})
 // rules resolves what the plan means.
 func (p *Plan) rules() engine.Rules {
 	r := engine.For(p.Engine)
-	if other := private.Of(p).Rules; other != nil {
+	if other := p.OtherRules; other != nil {
 		r = *other
 	}
 	r.Choices = engine.Choices{

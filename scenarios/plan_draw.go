@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/host/abi"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
@@ -23,7 +22,7 @@ import (
 // Draw draws the plan of a seed's first run, without running anything. A hunt first observes guests, and then aims the faults
 // of that plan at what they do: see campaign.PlanOf.
 func (s *Scenario) Draw(seed uint64) *Plan {
-	if first := private.Of(s).FirstPlan; first != nil {
+	if first := s.FirstPlan; first != nil {
 		return first(seed)
 	}
 	return s.drawFirst(planner.Try{Run: planner.Run{Seed: seed}})
@@ -97,12 +96,12 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 	if kind.commands && slices.Contains(s.Faults.Kinds, fault.Rot) { // the user has asked for damaged disks
 		p.Knobs.UnorderedAppends = key.Of("unordered appends").Chance(1, 2)
 	}
-	if private.Of(s).moves && kind.commands {
+	if s.moves && kind.commands {
 		p.Knobs.HostNames = s.whyNoHostNames() == ""
 	}
 	s.setStartup(p)
 	s.setFaults(p, faults(s, kind, p))
-	if private.Of(s).isThorough() {
+	if s.isThorough() {
 		s.addThoroughSettings(p)
 	}
 	if s.System != nil && slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return c.Kind == fault.SlowThread }) {
@@ -234,7 +233,7 @@ func (s *Scenario) drawRoot(kind systemKind, p *Plan, key rng.Key) {
 	p.Root.FixedBoots = kind.apache != nil
 	// Operations are the plan's own from the first, and clients can race on a volume without connecting.
 	startsGuests := kind.guestClients || s.startsServersLate(p)
-	startsAlike := s.Ops == nil || private.Of(s).HasGoProcesses() // those get their operations after the snapshot
+	startsAlike := s.Ops == nil || s.HasGoProcesses() // those get their operations after the snapshot
 	if startsGuests && startsAlike && len(s.Workloads) == 0 && !s.hasVolumes() && !kind.guests.HasInProcess() {
 		p.Root.Clients = clock.Span(clientStartup)
 	}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -46,7 +45,7 @@ func (s *Scenario) forPatterns(kind systemKind, p *Plan, seed uint64) *patterns.
 func (s *Scenario) describe(system *patterns.System, p *Plan) *patterns.System {
 	system.Gate, system.Usual, system.Settle = s.gate(), s.Duration, s.Settle
 	system.UsesZooKeeper, system.Writer = s.aimsAtRequests(p), len(s.GuestChecks.Writes) > 0
-	asked := private.Of(s).Settings
+	asked := s.Settings
 	system.Thorough, system.Threads = asked.Has(settings.Thorough), asked.Has(settings.Threads)
 	system.PausesClients = asked.Has(settings.Pauses) && !p.GuestServers
 	system.KillsClients = asked.Has(settings.Kills) && !p.GuestServers
@@ -102,7 +101,7 @@ func (s *Scenario) setFaults(p *Plan, drawn patterns.Drawn) {
 	if s.Fix != nil {
 		s.Fix(p)
 	}
-	s.restrict(p)
+	s.Restrict(p)
 	p.lengthenTo(p.Duration + patterns.IdleTime(p.Faults))
 }
 
@@ -110,9 +109,9 @@ func (p *Plan) lengthenTo(duration clock.Span) {
 	p.Duration = max(p.Duration, min(duration, maxDuration))
 }
 
-// restrict makes the faults of a drawn plan obey the scenario: its list of kinds, Without, its spared roles and LimitRestarts.
+// Restrict makes the faults of a drawn plan obey the scenario: its list of kinds, Without, its spared roles and LimitRestarts.
 // Draw ends with it. Code that then adds or changes faults, such as a search strategy, must call it again.
-func (s *Scenario) restrict(p *Plan) {
+func (s *Scenario) Restrict(p *Plan) {
 	s.restrictAim(p)
 	gate := s.forPlan(p).gateFor(p)
 	p.Faults = gate.Pass(p.Noise[0].Key, p.Faults)
@@ -126,7 +125,7 @@ func (s *Scenario) restrict(p *Plan) {
 }
 
 func (s *Scenario) gate() patterns.Gate {
-	limits := patterns.Limits{Until: private.Of(s).Until, LongestOutage: clock.Span(private.Of(s).Settings.LongestOutage)}
+	limits := patterns.Limits{Until: s.Until, LongestOutage: clock.Span(s.Settings.LongestOutage)}
 	g := patterns.Gate{Kinds: s.Faults.Kinds, Excluded: s.excluded, Limits: limits}
 	if s.usualUntil > 0 && s.Faults.Until != s.usualUntil { // the test has changed it
 		g.Until = clock.Span(s.Faults.Until)

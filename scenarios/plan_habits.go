@@ -6,7 +6,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
@@ -21,14 +20,14 @@ func (s *Scenario) mayHaveHabits() bool {
 }
 
 // LacksHabits reports whether level 2 of strict would add the check of habits to the scenario.
-func (m moduleMethods) LacksHabits(s *Scenario) bool {
-	return m.Settings.Strict < warnings.Level2 && s.mayHaveHabits()
+func LacksHabits(s *Scenario) bool {
+	return s.Settings.Strict < warnings.Level2 && s.mayHaveHabits()
 }
 
 // mayAwaitHabits reports whether a seed may repeat a plan with a wait for the habits. The plan must have faults, and leave a
 // whole system when they end.
 func (s *Scenario) mayAwaitHabits(p *Plan) bool {
-	if private.Of(s).Settings.Strict < warnings.Level2 || !s.mayHaveHabits() || p.Beyond || len(p.Lasting) > 0 {
+	if s.Settings.Strict < warnings.Level2 || !s.mayHaveHabits() || p.Beyond || len(p.Lasting) > 0 {
 		return false
 	}
 	lasts := func(c fault.Clause) bool { return c.Kind == fault.QuietEnd || losesData(c) }

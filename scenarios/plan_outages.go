@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -42,7 +41,7 @@ func (set *CheckerSet) isHarsh(span history.FaultSpan) (long, late bool) {
 	if i < 0 {
 		return false, false
 	}
-	required := clock.Span(private.Of(set.scenario).Settings.LongestOutage)
+	required := clock.Span(set.scenario.Settings.LongestOutage)
 	if longest, found := p.longestCut(); found && patterns.OutlastsRetries(p.Faults[i]) {
 		// It keeps its role when shrinking has made it short. Its pattern adds short faults before and after it.
 		harsh := longest.For > required

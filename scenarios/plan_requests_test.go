@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/aim"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
@@ -46,9 +45,9 @@ func TestKillsSpareAClientThatTheTestKeepsThemFrom(t *testing.T) {
 		var aimed, simple []fault.Clause
 		for _, seed := range []uint64{4, 36, 68} { // their simple runs kill each client once
 			first := s.Draw(seed)
-			private.Of(s).Aim(s, first, seen)
+			s.Aim(first, seen)
 			aimed = append(aimed, first.Faults...)
-			if p := private.Of(s).DrawAlone(s, seed, patterns.Simple); p != nil {
+			if p := scenarios.DrawAlone(s, seed, patterns.Simple); p != nil {
 				simple = append(simple, p.Faults...)
 			}
 		}

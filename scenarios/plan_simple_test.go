@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -30,7 +29,7 @@ func TestSimpleRunsHaveOnlyAllowedKinds(t *testing.T) {
 		c.change(s)
 		var kinds []fault.Kind
 		for seed := uint64(1); seed <= 32; seed++ {
-			if p := private.Of(s).DrawAlone(s, seed, patterns.Simple); p != nil {
+			if p := scenarios.DrawAlone(s, seed, patterns.Simple); p != nil {
 				require.Len(t, p.Faults, 1, name)
 				kinds = append(kinds, p.Faults[0].Kind)
 			}

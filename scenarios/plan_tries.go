@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
@@ -21,7 +20,7 @@ import (
 // This file turns the tries of the planner into plans.
 
 // PlanOf is DrawSeed for a try. It returns nil if there is no such run.
-func (moduleMethods) PlanOf(s *Scenario, t planner.Try, branches []Branch, bugs []string) (*Plan, error) {
+func PlanOf(s *Scenario, t planner.Try, branches []Branch, bugs []string) (*Plan, error) {
 	p := s.drawTry(t)
 	if p == nil {
 		return nil, nil
@@ -31,20 +30,20 @@ func (moduleMethods) PlanOf(s *Scenario, t planner.Try, branches []Branch, bugs 
 }
 
 // DrawAlone is Draw for the run of a pattern that has one of its own. It returns nil if the seed has no such run.
-func (moduleMethods) DrawAlone(s *Scenario, seed uint64, pattern string) *Plan {
+func DrawAlone(s *Scenario, seed uint64, pattern string) *Plan {
 	return s.drawTry(planner.Try{Run: planner.Run{Seed: seed, Pattern: pattern}})
 }
 
 // Outline describes the plan of a try to the planner.
-func (m moduleMethods) Outline(s *Scenario, t planner.Try) planner.Outline {
+func Outline(s *Scenario, t planner.Try) planner.Outline {
 	if !s.HasGuests() { // built-in programs have one run, and all their triggers occur
 		return planner.Outline{Exists: t.Pattern == ""}
 	}
-	return m.OutlineOf(s, s.drawTry(t))
+	return OutlineOf(s, s.drawTry(t))
 }
 
 // OutlineOf is Outline for a plan, which may be nil.
-func (moduleMethods) OutlineOf(s *Scenario, p *Plan) planner.Outline {
+func OutlineOf(s *Scenario, p *Plan) planner.Outline {
 	if p == nil {
 		return planner.Outline{}
 	}
@@ -58,9 +57,6 @@ func (moduleMethods) OutlineOf(s *Scenario, p *Plan) planner.Outline {
 	}
 }
 
-// Aim changes the faults whose target or trigger the programs do not have. Seen may be nil.
-func (moduleMethods) Aim(s *Scenario, p *Plan, seen *patterns.Observation) { s.aim(p, seen) }
-
 func (s *Scenario) drawTry(t planner.Try) (p *Plan) {
 	switch {
 	case t.Pattern == planner.Habits:
@@ -73,7 +69,7 @@ func (s *Scenario) drawTry(t planner.Try) (p *Plan) {
 		p = s.drawAlone(t)
 	}
 	if p != nil {
-		s.aim(p, t.Aim)
+		s.Aim(p, t.Aim)
 		s.branchWarm(p, t.Pattern, t.Root)
 	}
 	return p
@@ -138,7 +134,8 @@ func (s *Scenario) aimsTriggers(p *Plan) bool {
 	return s.HasGuests() && !s.HasInProcessGuests() && !atStart && !p.AimsAtZooKeeper
 }
 
-func (s *Scenario) aim(p *Plan, seen *patterns.Observation) {
+// Aim changes the faults whose target or trigger the programs do not have. Seen may be nil.
+func (s *Scenario) Aim(p *Plan, seen *patterns.Observation) {
 	if seen != nil && seen.Activity != nil && slices.ContainsFunc(p.Faults, aimsAtActivity) && !s.narrowsRequests() {
 		s.aimAtActivity(p, *seen.Activity)
 	}
@@ -150,7 +147,7 @@ func (s *Scenario) aim(p *Plan, seen *patterns.Observation) {
 		w.Counts = aim.CountsOf(seen.Triggers)
 	}
 	p.Faults = w.Aim(p.Faults, p.Noise[0].Key)
-	s.restrict(p)
+	s.Restrict(p)
 }
 
 // aimsAtActivity reports whether a fault is one that the test has asked for, and that is aimed at what the clients do.
@@ -166,7 +163,7 @@ func (s *Scenario) aimAtActivity(p *Plan, seen aim.Activity) {
 	}
 	p.Faults = w.Aim(p.Faults, aimsAtActivity, p.Noise[0].Key)
 	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
-	s.restrict(p)
+	s.Restrict(p)
 }
 
 func (s *Scenario) aimWorld(p *Plan) aim.World {
@@ -183,9 +180,9 @@ func (s *Scenario) hasLeaderPattern() bool {
 }
 
 // observing says what the run of a plan observes.
-func (s *Scenario) observing(p *Plan, o observer) runner.Observing {
+func (s *Scenario) observing(p *Plan, o Observer) runner.Observing {
 	observing := runner.Observing{Report: o.Report, Unguarded: o.Fully && s.aimsAtRequests(p), WarmUp: o.Fully && s.mayBranchWarm(p)}
-	observing.Steps = observing.Unguarded && private.Of(s).Settings.Has(settings.Thorough)
+	observing.Steps = observing.Unguarded && s.Settings.Has(settings.Thorough)
 	observing.StepsUntil = patterns.LatestStop(s.Duration)
 	observing.Resumed = !o.Fully && s.mayAwaitHabits(p)
 	observing.Writes = o.Fully && s.losesReplies()

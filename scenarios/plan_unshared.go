@@ -1,7 +1,7 @@
 package scenarios
 
 // WhyUnshared says why no snapshot can spare a plan the start of its real processes, or returns "".
-func (moduleMethods) WhyUnshared(s *Scenario, p *Plan) string {
+func WhyUnshared(s *Scenario, p *Plan) string {
 	switch kind := s.systemKind(); {
 	case !kind.commands || kind.guests.HasInProcess():
 		return ""

@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/host/view"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -25,7 +24,7 @@ const Engine = engine.Latest
 
 // Options says how to run, and what to keep. None of it changes what happens.
 type Options struct {
-	optionsPrivate
+	Observer
 
 	History bool   // keep plan and history in the outcome
 	Trace   bool   // keep a line for every event, and below it what guests log until the next
@@ -89,9 +88,9 @@ func run(s *Scenario, p *Plan, o Options, archives deployment.Archives, v *view.
 	options := runner.Options{
 		History: o.History, Trace: o.Trace, CrashPoints: o.CrashPoints, ReviveKilled: o.ReviveKilled, Until: o.Until, Look: o.Look,
 		Guest: o.Guest, KnownLoops: o.KnownLoops, Debugging: o.Debugging, Snapshots: o.Snapshots, Shared: o.Shared, Archives: archives,
-		Observing: s.observing(p, *private.Of(&o)), EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return s.newService(p, o, a) },
+		Observing: s.observing(p, o.Observer), EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return s.newService(p, o, a) },
 	}
-	options.KeepRunning = private.Of(&o).KeepRunning
+	options.KeepRunning = o.KeepRunning
 	options.Judged = func(out *outcome.Outcome) {
 		s.closeLedger(out) // the runner adds the warnings that depend on the verdict
 		o.judged(out)
@@ -131,7 +130,7 @@ func (set *CheckerSet) judge(log *history.Log, out *outcome.Outcome, o Options) 
 	if log.End.Complete() && o.Second != nil {
 		o.Second(s, p, log, out)
 	}
-	if monitor := private.Of(&o).Monitor; monitor != nil && (log.End.Complete() || log.End.Abort != nil && log.End.Setup == nil) {
+	if monitor := o.Monitor; monitor != nil && (log.End.Complete() || log.End.Abort != nil && log.End.Setup == nil) {
 		monitor(out, log)
 	}
 	set.settle(log, out, run)

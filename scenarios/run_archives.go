@@ -5,7 +5,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/host/view"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
@@ -20,7 +19,7 @@ func (s *Scenario) prepareArchives(p *Plan) deployment.Archives {
 }
 
 // LacksArchives reports whether the first run of a hunt has to make class-data archives.
-func (moduleMethods) LacksArchives(s *Scenario) (lacks bool) {
+func LacksArchives(s *Scenario) (lacks bool) {
 	s.findArchives(s.Draw(1), func(func()) { lacks = true })
 	return lacks
 }
@@ -32,7 +31,7 @@ func (s *Scenario) findArchives(p *Plan, ifMissing func(train func())) deploymen
 	}
 	s = s.withoutSources()
 	rules := p.rules()
-	training := s.trainingPlan(rules.TrainingEngine)
+	training := s.TrainingPlan(rules.TrainingEngine)
 	training.TimeZone = rules.TimeZone
 	if rules.LeanJVM || !rules.JVMOptionsInEnvironment {
 		training.Faults = s.trainingFaults(training)
@@ -57,13 +56,12 @@ func (s *Scenario) dumpModule(a *program.Archives, p *Plan, v *view.View) {
 	_ = a.DumpModule(deployment.Dumper(runner.EmptyWorld(scenario, plan), scenario, plan)) // without its archive a role is only slower
 }
 
-// trainingPlan is that of seed 1, without faults and without a variant. The timing of stored plans depends on the classes that it loads.
-func (s *Scenario) trainingPlan(engine int) *Plan {
+// TrainingPlan is that of seed 1, without faults and without a variant. The timing of stored plans depends on the classes that it loads.
+func (s *Scenario) TrainingPlan(engine int) *Plan {
 	plain := *s
 	plain.variant, plain.usualUntil = nil, 0 // earlier releases drew this plan without a test's limits
-	own := private.Of(&plain)
-	own.Until, own.Settings.LongestOutage, own.moves = 0, 0, false
-	own.Settings.Remove(settings.Thorough, settings.Threads)
+	plain.Until, plain.Settings.LongestOutage, plain.moves = 0, 0, false
+	plain.Settings.Remove(settings.Thorough, settings.Threads)
 	p := plain.draw(1, engine, func(system *patterns.System, seed uint64) patterns.Drawn {
 		return system.DrawTraining(seed, s.System != nil)
 	})

@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -23,7 +22,7 @@ func TestAllChecksDoesNotCoverANewOptionalChecker(t *testing.T) {
 	s := scenarios.Wire().WithoutFaults()
 	s.AllChecks, s.Checkers = true, append(s.Checkers, optional.Checker{Checker: tidy})
 	run := func(level warnings.Level) *outcome.Outcome {
-		private.Of(s).Settings.Strict = level
+		s.Settings.Strict = level
 		out, clean := scenarios.Run(s, s.Draw(1), scenarios.Options{})
 		require.True(t, clean)
 		return out

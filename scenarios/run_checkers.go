@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/crosscheck"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -94,7 +93,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 	}
 	set.allowForKnobs()
 	set.adaptToLocalSessions()
-	if private.Of(p).realTime {
+	if p.realTime {
 		set.leaveOutServers()
 	}
 	return set

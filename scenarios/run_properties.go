@@ -8,12 +8,11 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // properties returns those of a Go test, and those in other languages.
 func (s *Scenario) properties() properties.Set {
-	set := properties.Set{OfTree: slices.Concat(private.Of(s).Properties, s.externalProperties())}
+	set := properties.Set{OfTree: slices.Concat(s.Properties, s.externalProperties())}
 	if len(set.OfTree) > 0 {
 		set.Processes = s.processesByNumber()
 	}

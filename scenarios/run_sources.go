@@ -10,12 +10,11 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // externalProperties returns the properties that are written in other languages.
 func (s *Scenario) externalProperties() (all []properties.Property) {
-	for _, source := range private.Of(s).Sources {
+	for _, source := range s.Sources {
 		all = append(all, source.Properties()...)
 	}
 	return all
@@ -24,7 +23,7 @@ func (s *Scenario) externalProperties() (all []properties.Property) {
 // withoutSources is for the run that trains a class archive, which must be the same with any checker.
 func (s *Scenario) withoutSources() *Scenario {
 	plain := *s
-	private.Of(&plain).Sources = nil
+	plain.Sources = nil
 	return &plain
 }
 
@@ -37,7 +36,7 @@ func namesOf(all []properties.Property) (names []string) {
 
 // brokenSource returns nil as long as all checkers in other languages have answered, and no property has contradicted itself.
 func (s *Scenario) brokenSource() *history.SetupError {
-	for _, source := range private.Of(s).Sources {
+	for _, source := range s.Sources {
 		if err := source.Broken(); err != nil {
 			return err
 		}
@@ -54,13 +53,13 @@ func (s *Scenario) brokenSource() *history.SetupError {
 
 // noteCheckersFiles makes the files of the checkers count among the inputs of a run.
 func (s *Scenario) noteCheckersFiles(log *history.Log) {
-	for _, source := range private.Of(s).Sources {
-		private.Of(log).LookedAt = slices.Concat(private.Of(log).LookedAt, source.Files())
+	for _, source := range s.Sources {
+		log.LookedAt = slices.Concat(log.LookedAt, source.Files())
 	}
 }
 
 // StartSources starts the checkers in other languages, and says why one cannot be used.
-func (moduleMethods) StartSources(s *Scenario) error {
+func StartSources(s *Scenario) error {
 	s.externalProperties()
 	if err := s.brokenSource(); err != nil {
 		return err
@@ -69,7 +68,7 @@ func (moduleMethods) StartSources(s *Scenario) error {
 }
 
 // MissingProperties says which properties of a plan the scenario lacks. It is empty if it has all.
-func (moduleMethods) MissingProperties(s *Scenario, p *Plan) string {
+func MissingProperties(s *Scenario, p *Plan) string {
 	var missing []string
 	for _, name := range p.Properties {
 		if !slices.Contains(namesOf(s.properties().OfTree), name) {
@@ -94,7 +93,7 @@ func (s *Scenario) requireProperties(p *Plan, out *outcome.Outcome) {
 		out.Verdict, out.Reason, out.Setup = outcome.Unknown, err.What(), err
 		return
 	}
-	missing := private.Of(s).MissingProperties(s, p)
+	missing := MissingProperties(s, p)
 	if missing == "" {
 		return
 	}

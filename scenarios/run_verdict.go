@@ -6,7 +6,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
@@ -50,9 +49,9 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.
 // describeRun adds what the scenario and the plan say about a run.
 func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	s, p := set.scenario, set.plan
-	run.Seed, run.Rules, run.Strict = p.Seed, p.rules(), private.Of(s).Settings.Strict
+	run.Seed, run.Rules, run.Strict = p.Seed, p.rules(), s.Settings.Strict
 	run.Checkers, run.NeedData = set.All(), set.needData
-	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands || private.Of(s).HasGoProcesses()
+	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands || s.HasGoProcesses()
 	run.Tests = set.scenario.testClients(set.plan)
 	run.Beyond, run.Lasting = p.Beyond, len(p.Lasting) > 0
 	run.BrokenChecker = s.brokenSource() != nil
@@ -62,12 +61,12 @@ func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 		run.Custom = append(run.Custom, c.Name())
 	}
 	if _, hasLongCut := p.longestCut(); !hasLongCut { // released tests expect what the other faults find
-		run.Expected = private.Of(s).Expected
+		run.Expected = s.Expected
 	}
 }
 
 // closeLedger must follow the last warning that is added to an outcome.
-func (s *Scenario) closeLedger(out *outcome.Outcome) { judge.Close(out, private.Of(s).Settings.Strict) }
+func (s *Scenario) closeLedger(out *outcome.Outcome) { judge.Close(out, s.Settings.Strict) }
 
 func noteUnchecked(out *outcome.Outcome, notes ...outcome.Unchecked) {
 	for _, note := range notes {

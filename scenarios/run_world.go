@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/lib/invariant"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -31,22 +30,22 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 		Session: s.Session, Settle: s.Settle, Backoff: s.backoff(p), DefaultSettle: s.hasDefaultSettle(), AtEnd: s.AtEnd, AllChecks: s.AllChecks,
 		GuestChecks: resolved.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
 	}
-	r.View, r.Ensemble, r.GoClients = v, s.observedEnsemble(p), private.Of(s).HasGoProcesses()
+	r.View, r.Ensemble, r.GoClients = v, s.observedEnsemble(p), s.HasGoProcesses()
 	r.Names, r.LongestSession, r.Quorum = s.serverNames(p), s.longestSession(p), s.quorum(p)
 	r.Stock = resolved.Stock{Refusals: p.Knobs.StockWarnings, ShortSessions: p.Knobs.StockWarnings && p.Knobs.MinSession == 0}
 	r.Startup.ServersStartLate, r.Startup.EarlyRoles = s.startsServersLate(p), p.EarlyRoles
 	r.Secrets, r.Arguments = s.secrets(), s.argumentTexts()
 	r.DelayedPackages, r.Roles = p.Packages, s.clientRoles(p)
 	r.Properties = s.awaitedProperties(p)
-	r.AwaitsSilence = private.Of(s).Settings.Strict >= warnings.Level2 && !p.rules().SilenceUnawaited
+	r.AwaitsSilence = s.Settings.Strict >= warnings.Level2 && !p.rules().SilenceUnawaited
 	if r.GuestChecks.Converge > 0 && !p.GuestServers { // the test has chosen it for outages of seconds
 		r.GuestChecks.Converge += 2 * r.Backoff
 	}
 	if !s.HasInProcessGuests() && !r.GoClients && !p.rules().FixedPropertyTimes {
-		r.GuestChecks.LeastConverge = private.Of(s).Settings.Settle
+		r.GuestChecks.LeastConverge = s.Settings.Settle
 	}
 	if r.GuestChecks.LeastConverge > 0 && !p.rules().SettleHidesExpected {
-		r.GuestChecks.Expects = private.Of(s).expects
+		r.GuestChecks.Expects = s.expects
 	}
 	if !p.GuestServers { // their settle time is mostly for restarts, and the recovery time begins only after those
 		r.GuestChecks.LeastRecovery = r.GuestChecks.LeastConverge
@@ -124,19 +123,19 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 	about.Guests, about.hasCommands = set.kind.guestClients, set.kind.commands
 	about.initial, a.World.Log.Initial, about.sweepsByKnob = s.initial, s.initialOf(p), len(s.Workloads) > 0
 	a.World.Log.ServerWaits = set.kind.awaitsServers(p)
-	private.Of(a.World.Log).HoldRules = !p.rules().FewerHoldRules
-	private.Of(a.World.Log).BroadWaits = p.rules().BroadWaits
-	private.Of(a.World.Log).FewerStarts = p.rules().SilenceUnawaited
+	a.World.Log.HoldRules = !p.rules().FewerHoldRules
+	a.World.Log.BroadWaits = p.rules().BroadWaits
+	a.World.Log.FewerStarts = p.rules().SilenceUnawaited
 	if len(s.properties().OfTree) > 0 {
-		about.Guests, private.Of(a.World.Log).WholeData = true, true
+		about.Guests, a.World.Log.WholeData = true, true
 	}
 	about.hasTTLNodes = about.hasCommands || set.kind.guestClients && !p.rules().NoTTLForGoGuests
 	about.answersWords = about.hasCommands && !p.rules().NoFourLetterWords
 	about.shortConf, about.hasGuestModes = p.rules().ShortConf, s.hasGuestModes(p)
-	about.realTime = private.Of(p).realTime
+	about.realTime = p.realTime
 	about.longestSession = s.longestSession(p)
 	about.MaxSessions = p.Knobs.maxSessions(p.Servers, about.longestSession)
-	private.Of(a.World.Log).Warnings = s.ignoredSettings(p)
+	a.World.Log.Warnings = s.ignoredSettings(p)
 	var hooks runner.Hooks = runner.NoHooks{}
 	if service.hooks != nil {
 		hooks = service.hooks.prepare(s, p, a, &about)
@@ -254,7 +253,7 @@ func (s *Scenario) usualDuration(p *Plan) time.Duration {
 // processes names the processes of a plan for reports. It is nil if they have no roles.
 func (s *Scenario) processes(p *Plan) *outcome.Processes {
 	service := s.service()
-	if len(service.Roles)+len(s.Roles) == 0 || private.Of(s).HasGoProcesses() { // the user has not named their role
+	if len(service.Roles)+len(s.Roles) == 0 || s.HasGoProcesses() { // the user has not named their role
 		return nil
 	}
 	names := func(roles []Role, n int) (all []string) {

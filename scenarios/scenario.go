@@ -5,12 +5,15 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/client"
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/defaults"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -25,7 +28,28 @@ type Key = rng.Key
 
 // Scenario says what kind of world.
 type Scenario struct {
-	scenarioPrivate
+	// Properties are the functions of the tree that a Go test has added.
+	Properties []properties.Property
+	// Sources have those that are written in other languages.
+	Sources []properties.Source
+
+	// FormerName, if set, is a name that earlier releases gave to the scenario's file, and to other files too.
+	FormerName string
+
+	// Settings are those that Apply was last given.
+	Settings settings.Resolved
+	// Until is the latest start of a fault, if a scenario file has stated one.
+	Until clock.Span
+	// Expected, if set, selects the findings that the test expects.
+	Expected func(outcome.Finding) bool
+	// FirstPlan, if set, answers for Draw. A hunt gives a strategy the plans that its own seeds begin with.
+	FirstPlan func(seed uint64) *Plan
+
+	// GoFailures is set if the clients are real processes of a Go test. It returns the failed assertions and data races of a run.
+	GoFailures func(*history.Log) *outcome.Finding
+
+	added patterns.Story // the Story as AddStory alone would have made it
+	moves bool           // MoveServers was called
 
 	Name    string
 	Summary string
@@ -131,7 +155,7 @@ func (s *Scenario) WithoutFaults() *Scenario {
 	calm := *s
 	calm.Name, calm.Summary = s.Name+"-calm", "the scenario "+s.Name+" without faults"
 	calm.Faults.Max, calm.Story, calm.Production, calm.Core = 0, nil, false, false
-	private.Of(&calm).Settings.Remove(settings.Threads)
+	calm.Settings.Remove(settings.Threads)
 	return &calm
 }
 

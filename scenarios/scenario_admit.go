@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/host/guestfs"
 	"github.com/zoobreak/zoobreak/internal/host/planned"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
@@ -25,13 +24,13 @@ func (s *Scenario) Admit(p *Plan) error {
 	if err := p.Validate(); err != nil {
 		return err
 	}
-	if !private.Of(s).Owns(s, p.Scenario) {
+	if !Owns(s, p.Scenario) {
 		return fmt.Errorf("the plan is for scenario %q, not for %q", p.Scenario, s.Name)
 	}
 	if p.hasNoService() != (s.Service == noService) {
 		return errors.New("only one of the plan and the test has an ensemble (see --no-ensemble); if the test has changed, delete the plan")
 	}
-	hasGoroutines := s.HasInProcessGuests() || private.Of(s).HasGoProcesses() // a test may have plans from before it had processes
+	hasGoroutines := s.HasInProcessGuests() || s.HasGoProcesses() // a test may have plans from before it had processes
 	if !hasGoroutines && p.Schedule != (guest.Schedule{}) {
 		return fmt.Errorf("schedule is %v, and scenario %s has no goroutines to order", p.Schedule, s.Name)
 	}
@@ -89,7 +88,7 @@ func (s *Scenario) admitKind(c fault.Clause) error {
 
 // admitOp says why the scenario's clients cannot carry out an operation, if they cannot.
 func (s *Scenario) admitOp(op workloads.Op) error {
-	if planned.IsOwn(op.Do) && (s.clientKind(op.Client) == resolved.InProcess || private.Of(s).HasGoProcesses()) {
+	if planned.IsOwn(op.Do) && (s.clientKind(op.Client) == resolved.InProcess || s.HasGoProcesses()) {
 		return nil
 	}
 	service := s.service()

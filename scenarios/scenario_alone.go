@@ -18,7 +18,7 @@ func (p *Plan) hasNoService() bool { return p.Servers == 0 && p.Service == noSer
 
 // RemoveEnsemble leaves the clients, and of all faults only slow threads and lost replies. Those need no time of their own, so the
 // run consists of the wait for the clients to finish.
-func (moduleMethods) RemoveEnsemble(s *Scenario) {
+func RemoveEnsemble(s *Scenario) {
 	s.Service, s.Servers, s.MinOps, s.Checkers = noService, 0, 0, nil
 	s.Duration, s.Settle = 2*resolved.WarmUp, time.Second
 	s.Faults = fault.Menu{Clients: s.Clients, Session: s.Session, Until: resolved.WarmUp}

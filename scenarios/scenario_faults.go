@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/defaults"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -15,8 +14,7 @@ import (
 
 // AddStory lets plans have more faults, behind those of the Story that there is.
 func (s *Scenario) AddStory(draw func(key rng.Key) []fault.Clause) {
-	own := private.Of(s)
-	s.Story, own.added = followedBy(s.Story, draw), followedBy(own.added, draw)
+	s.Story, s.added = followedBy(s.Story, draw), followedBy(s.added, draw)
 }
 
 func followedBy(before, draw patterns.Story) patterns.Story {
@@ -36,7 +34,7 @@ func (s *Scenario) narrowsRequests() bool {
 		return true
 	}
 	for i := range uint64(samples) {
-		if key := rng.New(i); !slices.Equal(requestedIn(s.Story, key), requestedIn(private.Of(s).added, key)) {
+		if key := rng.New(i); !slices.Equal(requestedIn(s.Story, key), requestedIn(s.added, key)) {
 			return true
 		}
 	}
@@ -67,7 +65,7 @@ func (s *Scenario) Without(kinds ...fault.Kind) {
 // Real processes then get the servers' names, because their connect string cannot change while they run.
 func (s *Scenario) MoveServers() {
 	s.AddStory(patterns.Moves(s.Faults))
-	private.Of(s).moves = true
+	s.moves = true
 }
 
 func movesServer(c fault.Clause) bool { return c.Kind == fault.Move }

@@ -7,12 +7,11 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/container"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 )
 
 // Secrets returns those of a scenario, with the ones that a run has found in its arguments. The outcome may be nil.
-func (moduleMethods) Secrets(s *Scenario, out *outcome.Outcome) *secret.Set {
+func Secrets(s *Scenario, out *outcome.Outcome) *secret.Set {
 	if out == nil {
 		return s.secrets()
 	}
@@ -29,10 +28,10 @@ func (moduleMethods) Secrets(s *Scenario, out *outcome.Outcome) *secret.Set {
 }
 
 // CommandsOf is Scenario.Commands for the record of a run.
-func (m moduleMethods) CommandsOf(s *Scenario, out *outcome.Outcome) []outcome.Command {
+func CommandsOf(s *Scenario, out *outcome.Outcome) []outcome.Command {
 	all := s.Commands()
 	for i := range all {
-		all[i].Args = m.Secrets(s, out).Mask().Words(all[i].Args)
+		all[i].Args = Secrets(s, out).Mask().Words(all[i].Args)
 	}
 	return all
 }
@@ -51,7 +50,7 @@ func (s *Scenario) argumentTexts() map[string]string {
 
 // MaskSignature masks a stored signature, which an earlier release may have written with a secret. The result matches the same
 // findings, by their aliases.
-func (moduleMethods) MaskSignature(s *Scenario, signature string) string {
+func MaskSignature(s *Scenario, signature string) string {
 	rule, _, _ := strings.Cut(signature, ": ")
 	return rule + s.secrets().Mask().Text(signature[len(rule):])
 }
@@ -62,7 +61,7 @@ func (s *Scenario) secrets() *secret.Set {
 		return nil
 	}
 	given := givenValues{public: []string{s.Name}}
-	isGoTest := private.Of(s).HasGoProcesses()
+	isGoTest := s.HasGoProcesses()
 	if isGoTest || s.HasInProcessGuests() {
 		given.values = secret.FromProcess()
 	}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
@@ -13,10 +12,9 @@ import (
 
 // Apply changes a scenario as its settings say. It may be called again with more of them. It leaves out those that affect
 // only the hunt, and those of the shape, from which the front end has built the scenario.
-func (m moduleMethods) Apply(s *Scenario, x settings.Resolved) error {
-	own := private.Of(s)
-	before := own.Settings
-	own.Settings = x
+func Apply(s *Scenario, x settings.Resolved) error {
+	before := s.Settings
+	s.Settings = x
 	for _, mode := range settings.Modes {
 		if x.Has(mode.Name) && !before.Has(mode.Name) {
 			s.addMode(mode)
@@ -27,7 +25,7 @@ func (m moduleMethods) Apply(s *Scenario, x settings.Resolved) error {
 	}
 	s.Date, s.AllChecks, s.GuestChecks.Strict = x.Date, x.AllChecks, x.KnownDefects || x.Expect != ""
 	if x.Expect != "" {
-		own.Expected = verdict.Pattern(x.Expect).Selects
+		s.Expected = verdict.Pattern(x.Expect).Selects
 	}
 	if s.System != nil {
 		system := *s.System // several tests may share the original
@@ -38,9 +36,9 @@ func (m moduleMethods) Apply(s *Scenario, x settings.Resolved) error {
 		s.UseZooKeeper(x.ZooKeeperVersion)
 	}
 	if x.NoFaults {
-		m.RemoveFaults(s)
+		RemoveFaults(s)
 	}
-	if err := m.LimitSessions(s, x.MinSession, x.MaxSession); err != nil {
+	if err := LimitSessions(s, x.MinSession, x.MaxSession); err != nil {
 		return fmt.Errorf("min-session and max-session: %w", err)
 	}
 	return nil
@@ -69,21 +67,21 @@ func (s *Scenario) addMode(mode settings.Mode) {
 }
 
 // Begin gives a new scenario the settings from which it was built. The limits of sessions, which alone can fail, wait for Apply.
-func (m moduleMethods) Begin(s *Scenario, built settings.Settings) {
+func Begin(s *Scenario, built settings.Settings) {
 	built.MinSession, built.MaxSession = 0, 0
-	_ = m.Apply(s, settings.Resolved{Settings: built})
+	_ = Apply(s, settings.Resolved{Settings: built})
 }
 
 // Asked returns the settings of a scenario, with those that Go code has since written to its fields.
-func (m moduleMethods) Asked(s *Scenario) settings.Settings {
-	asked := m.Settings.Settings
+func Asked(s *Scenario) settings.Settings {
+	asked := s.Settings.Settings
 	asked.Date, asked.AllChecks = s.Date, s.AllChecks
 	asked.KnownDefects = asked.KnownDefects || s.GuestChecks.Strict && asked.Expect == ""
 	return asked
 }
 
 // Facts returns the needs of settings that the scenario meets.
-func (moduleMethods) Facts(s *Scenario) settings.Needs {
+func Facts(s *Scenario) settings.Needs {
 	kind := s.systemKind()
 	return settings.Servers.If(s.Servers > 0) |
 		settings.ZooKeeper.If(s.hasZooKeeper()) |
@@ -98,8 +96,8 @@ func (moduleMethods) Facts(s *Scenario) settings.Needs {
 }
 
 // StoredSettings returns the value of outcome.Outcome.Settings. It is nil for a built-in scenario as it is.
-func (m moduleMethods) StoredSettings() map[string]string {
-	if stored := m.Settings.Stored(); len(stored) > 0 || m.Settings.Facts&settings.OwnTest != 0 {
+func (s *Scenario) StoredSettings() map[string]string {
+	if stored := s.Settings.Stored(); len(stored) > 0 || s.Settings.Facts&settings.OwnTest != 0 {
 		return stored
 	}
 	return nil

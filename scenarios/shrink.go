@@ -105,7 +105,7 @@ type shrinker struct {
 	passing   map[[sha256.Size]byte]bool // the plans that did not fail, by their hash
 	passed    *Plan                      // the candidate of the last try, if that ran it and it did not fail
 
-	limits     *limits
+	limits     *Limits
 	lengthened bool // they have given a candidate its duration back
 }
 

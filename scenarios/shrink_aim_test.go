@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
@@ -39,7 +38,7 @@ func TestGuessesAimAtTheRequestsOfTheRunWithoutFaults(t *testing.T) {
 		lost := fault.Clause{Kind: fault.Reset, Who: fault.It(), At: p.Faults[2].At, On: fault.OnReplying, Request: class, Nth: 1}
 		run.Mishaps = append(run.Mishaps, caveats.Mishap{At: lost.At, Fault: lost})
 	}
-	small, _ := private.Of(s).Guess(p, run, "stall", func(q *scenarios.Plan) bool {
+	small, _ := unlimited.Guess(p, run, "stall", func(q *scenarios.Plan) bool {
 		return slices.ContainsFunc(q.Faults, func(c fault.Clause) bool { return c.Request != "" })
 	}, 100)
 	require.Len(t, small.Faults, 1)
@@ -50,7 +49,7 @@ func TestGuessesMoveANeededFaultToAnotherClientAndMoment(t *testing.T) {
 	s := scenarios.Servers()
 	p, run := stallOfThreeResets(s)
 	hitsBusyLeader := func(c fault.Clause) bool { return c.Who == fault.Client(2) && c.At < clock.Span(4*time.Second) }
-	small, _ := private.Of(s).Guess(p, run, "stall", func(q *scenarios.Plan) bool {
+	small, _ := unlimited.Guess(p, run, "stall", func(q *scenarios.Plan) bool {
 		return len(q.Faults) == 3 || slices.ContainsFunc(q.Faults, hitsBusyLeader)
 	}, 100)
 	require.Len(t, small.Faults, 1)
@@ -61,6 +60,6 @@ func TestBriefShrinkingEndsIfAllClientsMustStay(t *testing.T) {
 	s := scenarios.Servers()
 	p, _ := stallOfThreeResets(s)
 	needsAll := func(q *scenarios.Plan) bool { return len(q.Faults) == 3 }
-	_, runs := private.Of(s).Within(s, p, clues.Premises{Clients: true}).ShrinkBriefly(p, needsAll, 100)
+	_, runs := scenarios.LimitsOf(s, p, clues.Premises{Clients: true}).ShrinkBriefly(p, needsAll, 100)
 	require.Less(t, runs, 20)
 }

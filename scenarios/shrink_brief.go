@@ -9,16 +9,16 @@ import (
 )
 
 // Guess returns the smallest failing plan of those that the clues of its run suggest, and the runs that it took.
-func (m moduleMethods) Guess(p *Plan, run *clues.Run, signature string, fails func(*Plan) bool, budget int) (*Plan, int) {
-	s := &shrinker{best: p, fails: fails, left: budget, limits: m.limits}
+func (l *Limits) Guess(p *Plan, run *clues.Run, signature string, fails func(*Plan) bool, budget int) (*Plan, int) {
+	s := &shrinker{best: p, fails: fails, left: budget, limits: l}
 	s.guess(run, signature)
 	return s.best, budget - s.left
 }
 
 // ShrinkBriefly is Shrink for a budget of a few dozen runs. It removes parts, the most telling first, and hardly simplifies
 // those that stay: each such change costs a run, and makes the plan more fragile.
-func (m moduleMethods) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
-	s := &shrinker{best: p, fails: fails, left: budget, quick: true, limits: m.limits}
+func (l *Limits) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
+	s := &shrinker{best: p, fails: fails, left: budget, quick: true, limits: l}
 	s.shorten()
 	s.try(s.resetSettings)
 	s.faults()

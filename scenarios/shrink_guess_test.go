@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -37,11 +36,11 @@ func TestGuessesFindTheFaultsOfAFailureInFewShortRuns(t *testing.T) {
 			require.Less(t, q.Duration, 13*sec, "no run goes on long after the violation")
 			return !slices.ContainsFunc(needed, func(f fault.Clause) bool { return !slices.Contains(q.Faults, f) })
 		}
-		small, runs := private.Of(s).Guess(p, run, "lost", fails, 100)
+		small, runs := unlimited.Guess(p, run, "lost", fails, 100)
 		require.Equal(t, needed, small.Faults, name)
 		require.LessOrEqual(t, runs, c.runs, name)
 	}
-	same, _ := private.Of(s).Guess(p, run, "lost", func(*scenarios.Plan) bool { return false }, 100)
+	same, _ := unlimited.Guess(p, run, "lost", func(*scenarios.Plan) bool { return false }, 100)
 	require.Same(t, p, same, "a guess counts only if it fails")
 }
 
@@ -50,7 +49,7 @@ func TestBriefShrinkingRemovesFaultsThatOnlyDecideARace(t *testing.T) {
 	p := s.Draw(1)
 	p.Ops, p.Faults = nil, []fault.Clause{{Kind: fault.Reset, Who: fault.Client(1)}, {Kind: fault.Reset, Who: fault.Client(2)}}
 	fails := func(q *scenarios.Plan) bool { return len(q.Faults) == 2 || q.Noise[0].Key == 2 }
-	small, _ := private.Of(s).ShrinkBriefly(p, fails, 30)
+	small, _ := unlimited.ShrinkBriefly(p, fails, 30)
 	require.Empty(t, small.Faults)
 }
 
@@ -89,7 +88,7 @@ func TestGuessesReplaceManyFaultsByASimplerOne(t *testing.T) {
 			run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: c.like.At, End: c.like.At + c.like.For})
 		}
 		fails := func(q *scenarios.Plan) bool { return len(q.Faults) == 4 || slices.ContainsFunc(q.Faults, c.simple) }
-		small, _ := private.Of(s).Guess(p, run, "lost", fails, 100)
+		small, _ := unlimited.Guess(p, run, "lost", fails, 100)
 		if !c.allowed {
 			require.Equal(t, p.Faults, small.Faults, name)
 			continue
@@ -111,7 +110,7 @@ func TestOneGuessRemovesFaultsAndOperationsTogether(t *testing.T) {
 		Evidence: map[string][]clues.Event{"lost": {{Client: lost.Client, Begin: lost.At, End: lost.At}, {Begin: p.Duration, End: p.Duration}}},
 	}
 	failures := 0
-	small, _ := private.Of(s).Guess(p, run, "lost", func(q *scenarios.Plan) bool {
+	small, _ := unlimited.Guess(p, run, "lost", func(q *scenarios.Plan) bool {
 		if slices.Contains(q.Faults, loss) {
 			failures++
 		}
@@ -121,3 +120,6 @@ func TestOneGuessRemovesFaultsAndOperationsTogether(t *testing.T) {
 	require.Len(t, small.Ops, 1)
 	require.Equal(t, 1, failures)
 }
+
+// unlimited allows every plan.
+var unlimited *scenarios.Limits

@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
@@ -34,7 +33,7 @@ func crowdedPlan() (*scenarios.Scenario, *scenarios.Plan, *clues.Run) {
 }
 
 func TestCostlyPlansShrinkByHalvesAndByPatterns(t *testing.T) {
-	s, p, run := crowdedPlan()
+	_, p, run := crowdedPlan()
 	for name, c := range map[string]struct {
 		needed     []int
 		left, runs int
@@ -46,7 +45,7 @@ func TestCostlyPlansShrinkByHalvesAndByPatterns(t *testing.T) {
 		lacks := func(q *scenarios.Plan) func(int) bool {
 			return func(i int) bool { return !slices.Contains(q.Faults, p.Faults[i]) }
 		}
-		small, runs := private.Of(s).Guess(p, run, "lost", func(q *scenarios.Plan) bool { return !slices.ContainsFunc(c.needed, lacks(q)) }, 100)
+		small, runs := unlimited.Guess(p, run, "lost", func(q *scenarios.Plan) bool { return !slices.ContainsFunc(c.needed, lacks(q)) }, 100)
 		require.Len(t, small.Faults, c.left, name)
 		require.LessOrEqual(t, runs, c.runs, name)
 	}
@@ -54,7 +53,7 @@ func TestCostlyPlansShrinkByHalvesAndByPatterns(t *testing.T) {
 
 func TestOneLongCutReplacesFaultsThatAreOnlyNeededTogether(t *testing.T) {
 	for name, drawnCutAt := range map[string]clock.Span{"after the set-up": 0, "where a needless one was drawn": 5 * tenth} {
-		s, p, run := crowdedPlan()
+		_, p, run := crowdedPlan()
 		run.Requests = func([]byte) caveats.Timetable { return caveats.Timetable{{Class: "exists:/lock"}} }
 		needed, enoughAt := []fault.Clause{p.Faults[1], p.Faults[5], p.Faults[9], p.Faults[45]}, 20*tenth
 		if drawnCutAt > 0 {
@@ -62,7 +61,7 @@ func TestOneLongCutReplacesFaultsThatAreOnlyNeededTogether(t *testing.T) {
 			enoughAt = drawnCutAt
 		}
 		isLongCut := func(c fault.Clause) bool { return c.Kind == fault.Cut && c.At == enoughAt && c.For >= 2*p.Session }
-		small, _ := private.Of(s).Guess(p, run, "lost", func(q *scenarios.Plan) bool {
+		small, _ := unlimited.Guess(p, run, "lost", func(q *scenarios.Plan) bool {
 			isMissing := func(c fault.Clause) bool { return !slices.Contains(q.Faults, c) }
 			return slices.ContainsFunc(q.Faults, isLongCut) || !slices.ContainsFunc(needed, isMissing)
 		}, 100)

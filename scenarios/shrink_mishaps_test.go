@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
@@ -32,7 +31,7 @@ func TestGuessesReplaceFaultsOfServersByWhatTheClientSaw(t *testing.T) {
 			run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: 2 * sec, End: 3 * sec})
 		}
 		losesReply := func(q *scenarios.Plan) bool { return len(q.Faults) == 1 && q.Faults[0].Request == lost.Request }
-		small, _ := private.Of(s).Guess(p, run, "lost", func(q *scenarios.Plan) bool { return slices.Equal(q.Faults, p.Faults) || losesReply(q) }, 100)
+		small, _ := unlimited.Guess(p, run, "lost", func(q *scenarios.Plan) bool { return slices.Equal(q.Faults, p.Faults) || losesReply(q) }, 100)
 		require.Equal(t, c.replaced, losesReply(small), name)
 	}
 }

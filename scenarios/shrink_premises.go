@@ -13,47 +13,46 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// limits keep the candidates of a search within what the test has promised its programs, so that a correct one passes each.
+// Limits keep the candidates of a search within what the test has promised its programs, so that a correct one passes each.
 // Nil allows every plan.
-type limits struct {
+type Limits struct {
 	scenario *Scenario
 	original *Plan
 	keep     clues.Premises
 }
 
-// Within returns the searches for the plans that shrinking may make of an original.
-func (m moduleMethods) Within(s *Scenario, original *Plan, keep clues.Premises) moduleMethods {
-	m.limits = &limits{scenario: s.forPlan(original), original: original, keep: keep}
-	return m
+// LimitsOf returns the limits of the plans that shrinking may make of an original.
+func LimitsOf(s *Scenario, original *Plan, keep clues.Premises) *Limits {
+	return &Limits{scenario: s.forPlan(original), original: original, keep: keep}
 }
 
 // Shrink is the function Shrink or ShrinkQuickly, within the limits.
-func (m moduleMethods) Shrink(p *Plan, fails func(*Plan) bool, budget int, quick bool) *Plan {
-	s := &shrinker{best: p, fails: fails, left: budget, quick: quick, limits: m.limits}
+func (l *Limits) Shrink(p *Plan, fails func(*Plan) bool, budget int, quick bool) *Plan {
+	s := &shrinker{best: p, fails: fails, left: budget, quick: quick, limits: l}
 	s.toFixpoint()
 	return s.best
 }
 
 // Restored returns a copy of a plan that has the premises again.
-func (m moduleMethods) Restored(p *Plan) *Plan {
+func (l *Limits) Restored(p *Plan) *Plan {
 	restored := *p
-	m.limits.restore(&restored)
+	l.restore(&restored)
 	return &restored
 }
 
 // HasConditions reports whether a Go test has a function of the tree that must hold eventually.
-func (m moduleMethods) HasConditions() bool {
-	return slices.ContainsFunc(m.Properties, func(p properties.Property) bool { return p.Kind == recorded.Eventually })
+func (s *Scenario) HasConditions() bool {
+	return slices.ContainsFunc(s.Properties, func(p properties.Property) bool { return p.Kind == recorded.Eventually })
 }
 
 // OfLiveness reports whether a plan has a checker with the name, and that has only rules of liveness.
-func (moduleMethods) OfLiveness(s *Scenario, p *Plan, checker string) bool {
+func OfLiveness(s *Scenario, p *Plan, checker string) bool {
 	c := s.CheckersFor(p).Named(checker)
 	return c != nil && checkers.OfLiveness(c)
 }
 
 // restore undoes the part of a change that removes a premise, and reports whether that has made the plan longer.
-func (l *limits) restore(p *Plan) (lengthened bool) {
+func (l *Limits) restore(p *Plan) (lengthened bool) {
 	if l == nil {
 		return false
 	}
@@ -72,7 +71,7 @@ func (l *limits) restore(p *Plan) (lengthened bool) {
 }
 
 // resets returns the ways to reset a setting. A user's program may rely on those that its test has fixed, so they stay.
-func (l *limits) resets() ([]func(*Knobs), []func(*Modes)) {
+func (l *Limits) resets() ([]func(*Knobs), []func(*Modes)) {
 	if l == nil || !l.scenario.HasGuests() {
 		return usualSettings, usualModes
 	}
@@ -109,25 +108,25 @@ func keeping[T Knobs | Modes](fixed T, resets []func(*T)) []func(*T) {
 }
 
 // needsClients reports whether it is in vain to make a client of a plan idle.
-func (l *limits) needsClients(p *Plan) bool {
+func (l *Limits) needsClients(p *Plan) bool {
 	return l != nil && (l.keep.Clients || l.keep.Invariant && len(p.Faults)+len(p.Lasting) == 0)
 }
 
 // needsDuration holds for programs that must finish too, because their time counts from its end.
-func (l *limits) needsDuration(p *Plan) bool {
+func (l *Limits) needsDuration(p *Plan) bool {
 	finishes := func(r Role) bool { return r.Command != nil && p.mustFinish(r) }
 	judgesConditions := l.keep.Conditions && l.scenario.awaitedProperties(p) != nil
 	return l.keep.Duration || judgesConditions || slices.ContainsFunc(l.scenario.Roles, finishes)
 }
 
 // allows reports whether the test allows each fault that a candidate has changed or invented.
-func (l *limits) allows(p *Plan) bool {
+func (l *Limits) allows(p *Plan) bool {
 	return l == nil || !slices.ContainsFunc(p.Faults, func(c fault.Clause) bool {
 		return !slices.Contains(l.original.Faults, c) && !l.allowsFault(c)
 	})
 }
 
-func (l *limits) allowsFault(c fault.Clause) bool {
+func (l *Limits) allowsFault(c fault.Clause) bool {
 	alike := slices.DeleteFunc(slices.Clone(l.original.Faults), func(o fault.Clause) bool { return o.Kind != c.Kind })
 	if slices.ContainsFunc(alike, func(o fault.Clause) bool { return !l.passesGate(o) }) { // the plan was written by hand
 		return true
@@ -144,11 +143,11 @@ func (l *limits) allowsFault(c fault.Clause) bool {
 }
 
 // drawsExpiries reports whether the default patterns expire the sessions of the test's clients, whatever its fault set lists.
-func (l *limits) drawsExpiries() bool {
+func (l *Limits) drawsExpiries() bool {
 	return l != nil && l.scenario.Production && l.scenario.unknownGuests && !l.original.GuestServers && l.scenario.aimsAtRequests(l.original)
 }
 
-func (l *limits) passesGate(c fault.Clause) bool {
+func (l *Limits) passesGate(c fault.Clause) bool {
 	gate := l.scenario.gate()
 	if !l.scenario.HasGuests() {
 		return !slices.Contains(gate.Excluded, c.Kind)

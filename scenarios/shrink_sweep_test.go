@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
@@ -28,7 +27,7 @@ func guessedFaults(s *scenarios.Scenario, change func(*clues.Run)) (tried []stri
 		return caveats.Timetable{{Class: sweptClass, Writes: true, Times: times}, {Class: "getData:/jobs/*", Times: times}}
 	}
 	change(run)
-	private.Of(s).Within(s, p, clues.Premises{Clients: true}).Guess(p, run, "stall", func(q *scenarios.Plan) bool {
+	scenarios.LimitsOf(s, p, clues.Premises{Clients: true}).Guess(p, run, "stall", func(q *scenarios.Plan) bool {
 		if len(q.Faults) == 1 && q.Faults[0].Request != "" {
 			tried = append(tried, q.Faults[0].String())
 		}

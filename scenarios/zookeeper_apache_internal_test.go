@@ -88,7 +88,7 @@ func TestTheSweepDrawsValidPlansThatCorrectServersPass(t *testing.T) {
 
 func TestTheSweepsFirstPlanKeepsTheClassArchiveOfStoredPlans(t *testing.T) {
 	s, _ := ApacheSweep()
-	p := s.trainingPlan(6)
+	p := s.TrainingPlan(6)
 	require.Equal(t, "a29dc9cfc20078d4", fmt.Sprintf("%.8x", sha256.Sum256(p.Compact())))
 }
 
@@ -152,7 +152,7 @@ func TestEachVariantOfTheSweepHappensOnApachesServers(t *testing.T) {
 	}
 	const second = clock.Span(time.Second)
 	happens := func(change func(*Plan), want ...string) {
-		p := s.trainingPlan(Engine) // it has no variant
+		p := s.TrainingPlan(Engine) // it has no variant
 		p.Workload, p.Knobs, p.Duration, p.Session = "writers", Knobs{}, 8*second, 2*second
 		p.Ops = []workloads.Op{{Client: 1, Do: "ephemeral", Path: "/e"}, {Client: 2, At: 7 * second, Do: "create", Path: "/p"}}
 		change(p)

@@ -3,7 +3,6 @@ package scenarios
 import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim"
@@ -11,7 +10,7 @@ import (
 
 // losesReplies reports whether the scenario is an existing test in the mode lost-replies.
 func (s *Scenario) losesReplies() bool {
-	return s.Service == noService && private.Of(s).Settings.Has(settings.LostReplies)
+	return s.Service == noService && s.Settings.Has(settings.LostReplies)
 }
 
 // localServer returns the server of a plan with LocalServer, or nil. Like one that the test had started, it adds nothing to the history.

@@ -10,7 +10,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -89,7 +88,7 @@ func TestTheSettingChoosesTheVersionOfBuiltInServersOnly(t *testing.T) {
 	for onApache, want := range map[bool]wire.Version{false: "3.10.0", true: wire.DefaultVersion} {
 		s := scenarios.Calls()
 		asked := settings.Settings{ZooKeeperVersion: wire.Version310, Apache: onApache}
-		require.NoError(t, private.Of(s).Apply(s, settings.Resolved{Settings: asked}))
+		require.NoError(t, scenarios.Apply(s, settings.Resolved{Settings: asked}))
 		require.Equal(t, want, s.Draw(1).Modes.ZooKeeper)
 	}
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -24,7 +23,7 @@ import (
 )
 
 // AdmitRealTime says why the scenario cannot run in real time, if it cannot.
-func (moduleMethods) AdmitRealTime(s *Scenario) error {
+func AdmitRealTime(s *Scenario) error {
 	switch kind := s.systemKind(); {
 	case kind.guestServers:
 		return errors.New("it has servers of its own")
@@ -51,7 +50,7 @@ func (moduleMethods) AdmitRealTime(s *Scenario) error {
 }
 
 // StandaloneSettings returns those of one Apache server that stands for the plan's ensemble.
-func (moduleMethods) StandaloneSettings(s *Scenario, p *Plan) (apache.Settings, error) {
+func StandaloneSettings(s *Scenario, p *Plan) (apache.Settings, error) {
 	p = s.withSessionLimits(p)
 	settings := s.apacheSettings(p, p.world().Servers)
 	settings.MinSession = cmp.Or(settings.MinSession, minSession)
@@ -66,7 +65,7 @@ func (moduleMethods) StandaloneSettings(s *Scenario, p *Plan) (apache.Settings, 
 }
 
 // RunInRealTime is Run on plain processes. If the finding with the signature cannot go away again, the run ends once that shows.
-func (moduleMethods) RunInRealTime(s *Scenario, p *Plan, signature string, rt runner.RealTime, output func(history.OutputLine)) *outcome.Outcome {
+func RunInRealTime(s *Scenario, p *Plan, signature string, rt runner.RealTime, output func(history.OutputLine)) *outcome.Outcome {
 	p = s.withSessionLimits(p).inRealTime()
 	options := runner.Options{History: true, RealTime: rt}
 	options.Debugging.Print = output
@@ -98,7 +97,7 @@ var finalRules = []string{string(recorded.Always), string(history.Crashed), stri
 func (p *Plan) inRealTime() *Plan {
 	q := *p
 	q.Root, q.Mixed, q.Knobs.HostNames, q.Faults = nil, 0, false, nil
-	private.Of(&q).realTime = true
+	q.realTime = true
 	for _, c := range p.Faults {
 		if c.Before > 0 {
 			c.Before += clock.Span(runner.RealGrace)

@@ -24,7 +24,7 @@ type sessionLimits struct{ least, most clock.Span }
 
 // LimitSessions sets the session timeouts that the servers grant, also in the saved plans of engines that have such limits.
 // A limit of 0 stays as it is.
-func (moduleMethods) LimitSessions(s *Scenario, least, most time.Duration) error {
+func LimitSessions(s *Scenario, least, most time.Duration) error {
 	if least == 0 && most == 0 {
 		return nil
 	}

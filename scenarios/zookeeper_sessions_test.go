@@ -13,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/library"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -87,9 +86,9 @@ func TestTheLimitsOfSessions(t *testing.T) {
 
 func TestTheLimitsOfATestHoldInItsSavedPlans(t *testing.T) {
 	s := withSessions(keepAsking, time.Minute)
-	require.ErrorContains(t, private.Of(s).LimitSessions(s, 9*time.Second, 5*time.Second), "is longer than the longest")
-	require.ErrorContains(t, private.Of(s).LimitSessions(s, 0, time.Millisecond), "is not 1s to")
-	require.NoError(t, private.Of(s).LimitSessions(s, 0, 20*time.Second))
+	require.ErrorContains(t, scenarios.LimitSessions(s, 9*time.Second, 5*time.Second), "is longer than the longest")
+	require.ErrorContains(t, scenarios.LimitSessions(s, 0, time.Millisecond), "is not 1s to")
+	require.NoError(t, scenarios.LimitSessions(s, 0, 20*time.Second))
 	require.Equal(t, clock.Span(20*time.Second), s.Draw(1).Knobs.MaxSession)
 	require.Equal(t, 20*time.Second, grantedTo(runEdited(t, s, func(p *scenarios.Plan) { p.Knobs.MaxSession = 0 }), 1))
 

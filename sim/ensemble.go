@@ -16,7 +16,7 @@ type ensembleBeside struct {
 }
 
 // ObserveEnsemble says that the first servers are an ensemble, whose sessions the history records.
-func (moduleMethods) ObserveEnsemble(w *World, size int, aimedAt bool) {
+func (w *World) ObserveEnsemble(size int, aimedAt bool) {
 	w.beside = ensembleBeside{size, aimedAt}
 }
 

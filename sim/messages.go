@@ -3,7 +3,6 @@ package sim
 import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -14,7 +13,7 @@ import (
 func awaitsMessage(c fault.Clause) bool { return c.On == fault.OnSending || c.On == fault.OnReceiving }
 
 func (w *World) watchMessages() {
-	hooks := private.Of(w.Net)
+	hooks := &w.Net.WriteHooks
 	hooks.BreakAt, hooks.Partial = nil, w.notePartial
 	if w.waiting.any(fault.OnSending, fault.OnReceiving) {
 		w.waiting.broken = map[int]recorded.PartialMessage{}

@@ -17,7 +17,7 @@ type DNS interface {
 }
 
 // LookedUp counts a query of a host. It calls answer at once, or else when the faults that the query triggers have begun.
-func (moduleMethods) LookedUp(w *World, host *simnet.Host, answer func()) {
+func (w *World) LookedUp(host *simnet.Host, answer func()) {
 	triggered := len(w.waiting.who)
 	if it := w.endOn(host); it.Kind == "client" {
 		w.happened(fault.OnLookup, it)

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -11,7 +10,7 @@ import (
 func (w *World) resetOneEnd(o order) (lift func(), ok bool) {
 	var lifts []func()
 	_, ok = w.once(o, func(a, b *simnet.Host) int {
-		tellPeers := private.Of(w.Net).ResetOneEnd(a, b, o.Side == fault.Acceptor)
+		tellPeers := w.Net.ResetOneEnd(a, b, o.Side == fault.Acceptor)
 		if o.Side == "" {
 			lifts = append(lifts, tellPeers...)
 		}

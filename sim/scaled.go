@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -20,7 +19,7 @@ const longestSession = 2 * time.Minute
 func (w *World) SessionTimeouts(clients ...int) (all []time.Duration) {
 	add := func(client int, timeout time.Duration) {
 		wanted := (client > 0 || w.actsAsClient(-client)) && (len(clients) == 0 || slices.Contains(clients, client))
-		if wanted && timeout > 0 && timeout <= max(longestSession, private.Of(w).LongestSession) && !slices.Contains(all, timeout) {
+		if wanted && timeout > 0 && timeout <= max(longestSession, w.LongestSession) && !slices.Contains(all, timeout) {
 			all = append(all, timeout)
 		}
 	}

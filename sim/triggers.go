@@ -15,12 +15,12 @@ type triggerCounts struct {
 }
 
 // CountTriggers must precede Arm. The counts of single servers begin at a time after that.
-func (moduleMethods) CountTriggers(w *World, serversFrom time.Duration) {
+func (w *World) CountTriggers(serversFrom time.Duration) {
 	w.triggers = &triggerCounts{serversFrom: serversFrom, counts: map[tallied]int{}}
 }
 
 // TriggerCount returns how often an event has happened at a server, or at any host if that is 0.
-func (moduleMethods) TriggerCount(w *World, event string, server int) int {
+func (w *World) TriggerCount(event string, server int) int {
 	if w.triggers == nil {
 		return 0
 	}

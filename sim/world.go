@@ -137,7 +137,8 @@ type World struct {
 	supervisor *supervisor.Driver // nil without guest servers
 	beside     ensembleBeside
 
-	worldPrivate
+	// LongestSession raises the longest timeout that faults follow, for servers that are set to grant more.
+	LongestSession time.Duration
 }
 
 // Machine is a host of the world, with or without a Process of ours on it.

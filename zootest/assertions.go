@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // failedRule is broken by a run in which t.Error, t.Fatal or the like is called.
@@ -72,10 +71,10 @@ func (a *assertions) monitor() *outcome.Finding {
 // withFailures returns the finding of a run whose test has failed. Race may be nil.
 func withFailures(log string, each []outcome.Finding, race *outcome.Finding) *outcome.Finding {
 	f := failedAssertion(log)
-	private.Of(&f).Repeats = each
+	f.Repeats = each
 	if race != nil {
 		f.Detail += "The run also has a data race:\n" + race.Detail
-		private.Of(&f).Repeats = append(each, *race)
+		f.Repeats = append(each, *race)
 	}
 	return &f
 }

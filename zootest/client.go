@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/goclient"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -44,7 +43,7 @@ func (h *hunt) beClient() {
 	cleanups := gotest.Begin(true)
 	c.link.Tell(goclient.Message{Ready: true, Failed: c.earlyFailure()})
 	greeting := (<-c.link.Orders()).Greeting
-	p := private.Of(&guest.Spec{}).Start(c.link, *greeting, h.program, c.report)
+	p := guest.StartOwn(c.link, *greeting, h.program, c.report)
 	for o := range c.link.Orders() {
 		c.report()
 		switch {
@@ -128,14 +127,13 @@ func (c *client) reportRace() {
 
 // failuresOfClients is assertions.monitor for a run whose clients were processes.
 func failuresOfClients(log *history.Log) *outcome.Finding {
-	told := private.Of(log)
-	race := raceFinding(told.RaceLog)
-	if len(told.FailedLogs) == 0 {
+	race := raceFinding(log.RaceLog)
+	if len(log.FailedLogs) == 0 {
 		return race
 	}
 	var each []outcome.Finding
-	for _, text := range told.FailedLogs {
+	for _, text := range log.FailedLogs {
 		each = append(each, oneFailure(text))
 	}
-	return withFailures(strings.Join(told.FailedLogs, ""), each, race)
+	return withFailures(strings.Join(log.FailedLogs, ""), each, race)
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/defaults"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -69,7 +68,7 @@ func (c Cluster) Scenario() *scenarios.Scenario {
 	}
 	s := scenarios.Cluster(service, cmp.Or(c.Timeout, defaults.Timeout), cmp.Or(c.Duration, defaults.Duration), c.Clients...)
 	s.Settle = cmp.Or(c.Settle, s.Settle)
-	private.Of(s).Begin(s, c.settings())
+	scenarios.Begin(s, c.settings())
 	if within := s.Faults; c.Faults != nil {
 		s.AddStory(func(key scenarios.Key) []fault.Clause {
 			return c.Faults(chance(key.Of("faults of the cluster")), within)

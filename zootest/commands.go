@@ -12,7 +12,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/cli/self"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/exact"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -22,7 +22,7 @@ import (
 // A test cannot learn the directory in which go test was typed, so the command names the package by its import path, which
 // works anywhere in the module. The plan's file is relative to the package, where go test runs the test.
 func (h *hunt) replayCommand(plan string) cmdline.Command {
-	args := private.Of(h.scenario).Secrets(h.scenario, nil).Mask().Words(forwarded())
+	args := scenarios.Secrets(h.scenario, nil).Mask().Words(forwarded())
 	g := cmdline.GoTest{Build: thisBuild(), Test: h.t.Name(), Package: thisPackage(), Args: withFlags(args, h.second.flags())}
 	if plan != inlineName {
 		g.Flags = []string{"-zoobreak.plan=" + filepath.ToSlash(plan)}

@@ -10,7 +10,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -18,7 +17,7 @@ import (
 // runsWithDelays runs the plans of some seeds that delay requests, without their other faults.
 func runsWithDelays(s *scenarios.Scenario, seeds uint64) (all []*outcome.Outcome) {
 	for seed := uint64(1); seed <= seeds; seed++ {
-		for _, p := range []*scenarios.Plan{s.Draw(seed), private.Of(s).DrawAlone(s, seed, "quiet-end"), private.Of(s).DrawAlone(s, seed, "long-races")} {
+		for _, p := range []*scenarios.Plan{s.Draw(seed), scenarios.DrawAlone(s, seed, "quiet-end"), scenarios.DrawAlone(s, seed, "long-races")} {
 			if p == nil {
 				continue
 			}

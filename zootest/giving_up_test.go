@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -62,7 +61,7 @@ func TestOnlyALongOrLateFaultLetsAProgramGiveUp(t *testing.T) {
 		require.Equal(t, c.excused, len(out.Findings()) == 0, c)
 		require.Equal(t, c.excused, len(out.Warnings) == 1, c)
 	}
-	require.NoError(t, private.Of(s).Apply(s, settings.Resolved{Settings: settings.Settings{Expect: "guest-panic"}}))
+	require.NoError(t, scenarios.Apply(s, settings.Resolved{Settings: settings.Settings{Expect: "guest-panic"}}))
 	require.NotEmpty(t, underDrawn(t, s, scenarios.Engine, "any", "at 15s for 5s cut client 1").Findings(), "the test expects it")
 	require.Empty(t, underDrawn(t, s, scenarios.Engine, "long-cut", "at 3s for 30s cut client 1").Findings())
 }
@@ -81,7 +80,7 @@ func loadFor(patience time.Duration, ends bool) *scenarios.Scenario {
 			}
 		})
 	})
-	private.Of(s).Properties = []properties.Property{{Kind: recorded.Eventually, Name: "eight tasks", Check: func(t *Tree) error {
+	s.Properties = []properties.Property{{Kind: recorded.Eventually, Name: "eight tasks", Check: func(t *Tree) error {
 		if n := len(t.Glob("/task*")); n != 8 {
 			return fmt.Errorf("there are %d", n)
 		}
@@ -101,7 +100,7 @@ func TestAFindingSaysWhichLongOutageItFollows(t *testing.T) {
 	require.Equal(t, []string{"gave-up"}, warningsOf(ends))
 
 	mustSurvive := loadFor(time.Minute, true)
-	private.Of(mustSurvive).Settings.LongestOutage = 90 * time.Second
+	mustSurvive.Settings.LongestOutage = 90 * time.Second
 	require.Equal(t, []string{"eventually"}, rulesBroken(underDrawn(t, mustSurvive, scenarios.Engine, "long-cut", outage)))
 
 	patient := underDrawn(t, loadFor(time.Hour, true), scenarios.Engine, "long-cut", outage)

@@ -13,7 +13,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -21,7 +20,7 @@ import (
 // secondPlans returns the plans of a pattern's own runs in the first 20 seeds, as they are drawn without an observation.
 func secondPlans(s *scenarios.Scenario, pattern string) (all []*scenarios.Plan) {
 	for seed := range uint64(shortSeeds) {
-		if p := private.Of(s).DrawAlone(s, seed+1, pattern); p != nil {
+		if p := scenarios.DrawAlone(s, seed+1, pattern); p != nil {
 			all = append(all, p)
 		}
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/goclient"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -45,7 +44,7 @@ func runAsProcesses(s *scenarios.Scenario) {
 		Env:  clientEnvironment(), Dir: packageDir, Finish: &finishes,
 	}
 	s.Guest, s.Roles = nil, []Role{{Name: "client", Count: s.Clients, Command: c}}
-	private.Of(s).GoFailures = failuresOfClients
+	s.GoFailures = failuresOfClients
 }
 
 func passOnFailureAbove(t *testing.T, s *scenarios.Scenario) {
@@ -57,7 +56,7 @@ func passOnFailureAbove(t *testing.T, s *scenarios.Scenario) {
 
 // warnIfUnreadable says what clients that are processes lack if the simulator cannot read their goroutines.
 func (h *hunt) warnIfUnreadable() {
-	if !private.Of(h.scenario).HasGoProcesses() {
+	if !h.scenario.HasGoProcesses() {
 		return
 	}
 	executable, _ := os.Executable() // the scenario is not admitted without one

@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Tree is the committed state of ZooKeeper, as a property sees it. It is read-only, and valid until the property returns.
@@ -59,7 +58,7 @@ func addProperty(p properties.Property) Option {
 	noteIfDropped(p)
 	return func(h *hunt) {
 		h.t.Helper()
-		all := &private.Of(h.scenario).Properties
+		all := &h.scenario.Properties
 		if p.Name == "" || p.Check == nil {
 			h.t.Fatalf("zootest: %s %q: a property needs a name and a function", p.Kind, p.Name)
 		}
@@ -76,5 +75,5 @@ func (h *hunt) mayNameProperty(text string) bool {
 	if strings.Contains(text, " ") && !strings.Contains(text, " [") {
 		return true
 	}
-	return slices.ContainsFunc(private.Of(h.scenario).Properties, func(p properties.Property) bool { return p.Name == text })
+	return slices.ContainsFunc(h.scenario.Properties, func(p properties.Property) bool { return p.Name == text })
 }

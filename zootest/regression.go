@@ -9,7 +9,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/settings"
@@ -104,7 +103,7 @@ func (h *hunt) runTest(ctx context.Context) {
 		h.concludeFromPlans(r.Plans)
 	}
 	if h.settings.Verbose {
-		h.t.Log(private.Of(h.pool).Lab.Activity().Purposes())
+		h.t.Log(h.pool.Lab.Activity().Purposes())
 	}
 	if r.Seeds == nil {
 		return

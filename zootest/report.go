@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -110,7 +109,7 @@ func (h *hunt) planOfSeed() *scenarios.Plan {
 	seed, err := scenarios.ParseSeed(*seedFlag)
 	refuse(h.t, "seed", err)
 	c := &campaign.Config{Pool: h.pool, Accept: h.test.Patterns(), Wanted: string(h.test.Expect)}
-	run, err := private.Of(c).RunSeed(c, h.scenario, worker.Request{Scenario: h.scenario.Name, Seed: seed, Schedule: schedule(h.t)})
+	run, err := c.RunSeed(h.scenario, worker.Request{Scenario: h.scenario.Name, Seed: seed, Schedule: schedule(h.t)})
 	if err == nil && run.Plan == nil {
 		run.Plan, err = h.scenario.DrawSeed(seed)
 	}

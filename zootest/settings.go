@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
@@ -101,7 +100,7 @@ type blueprint struct {
 func (b blueprint) configured(t *testing.T, shared settings.Request) (*hunt, error) {
 	t.Helper()
 	h := b.withOptions(t, b.scenario)
-	facts := b.facts | private.Of(h.scenario).Facts(h.scenario) | settings.OwnTest | settings.Programs | settings.Regression
+	facts := b.facts | scenarios.Facts(h.scenario) | settings.OwnTest | settings.Programs | settings.Regression
 	x, err := shared.With(facts|settings.Buildable.If(b.rebuild != nil), h.entries...).Resolve(h.settings.Settings)
 	if err != nil {
 		return nil, err
@@ -130,7 +129,7 @@ func (b blueprint) withOptions(t *testing.T, s *scenarios.Scenario) *hunt {
 	own := *s
 	own.Name, own.Checkers = t.Name(), slices.Clone(s.Checkers)
 	h := &hunt{t: t, scenario: &own}
-	h.settings.Settings = private.Of(s).Asked(s)
+	h.settings.Settings = scenarios.Asked(s)
 	for _, o := range b.options {
 		o(h)
 	}
@@ -146,7 +145,7 @@ func (h *hunt) apply(x settings.Resolved) error {
 	for _, pattern := range x.Accept {
 		h.test.Accepted = append(h.test.Accepted, regression.Acceptance{Rule: pattern})
 	}
-	if err := private.Of(h.scenario).Apply(h.scenario, x); err != nil || !x.Apache {
+	if err := scenarios.Apply(h.scenario, x); err != nil || !x.Apache {
 		return err
 	}
 	return h.scenario.OnApache()

@@ -17,7 +17,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/page"
 	"github.com/zoobreak/zoobreak/reports/plots"
@@ -37,7 +36,7 @@ func runWithSites(sites bool, program func(*zootest.Process, *zk.Conn), faults .
 		program(p, conn)
 	}).WithoutFaults()
 	o := scenarios.Options{History: true}
-	private.Of(&o.Guest).CallSites = sites
+	o.Guest.CallSites = sites
 	plan := s.Draw(1)
 	plan.Faults = append(plan.Faults, faults...)
 	out, _ := scenarios.Run(s, plan, o)

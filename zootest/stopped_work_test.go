@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -24,7 +23,7 @@ const (
 func signaturesAt(t *testing.T, level warnings.Level, program func(*Process, *zk.Conn), faults ...string) (signatures []string) {
 	t.Helper()
 	s := scenario("faults", World{Clients: 2}.orDefault(), func(p *Process) { withSession(p, func(conn *zk.Conn) { program(p, conn) }) })
-	private.Of(s).Settings.Strict = level
+	s.Settings.Strict = level
 	for _, f := range runWith(t, s, faults...).Findings() {
 		signatures = append(signatures, f.Signature)
 	}
@@ -314,7 +313,7 @@ func TestAPlanOfEngine12WaitsForNoOpenCall(t *testing.T) {
 		time.Sleep(time.Second)
 		p.Attempt("read", func() error { <-p.Context().Done(); return nil })
 	})
-	private.Of(s).Settings.Strict = warnings.Level2
+	s.Settings.Strict = warnings.Level2
 	for engine, waits := range map[int]bool{12: false, 13: true} {
 		plan := s.Draw(1)
 		plan.Faults, plan.Engine = nil, engine

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -25,7 +24,7 @@ const huntDirEnv = "ZOOBREAK_HUNT_DIR"
 // newPool returns up to n workers.
 func newPool(n int, command func() *exec.Cmd) *worker.Pool {
 	p := worker.NewPool(n, command)
-	private.Of(p).Environment = initialEnvironment
+	p.Environment = initialEnvironment
 	return p
 }
 

@@ -11,7 +11,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -49,7 +48,7 @@ var networkFaults = []fault.Kind{fault.Isolate, fault.Cut, fault.OneWay, fault.S
 // workloadScenario is Scenario for a cluster that has a Workload.
 func (c Cluster) workloadScenario() *scenarios.Scenario {
 	s := c.withWorkload().Scenario()
-	private.Of(s).Settings.Settle = c.Settle // without the time that the workload adds
+	s.Settings.Settle = c.Settle // without the time that the workload adds
 	s.Checkers = slices.Concat(s.Checkers, c.Workload.describe().Checkers())
 	if len(c.Servers) == 0 && len(c.Clients) == 0 {
 		s.Faults.Kinds = slices.DeleteFunc(s.Faults.Kinds, func(k fault.Kind) bool { return slices.Contains(networkFaults, k) })

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/zkdata"
@@ -18,7 +17,7 @@ import (
 // setUpZooKeeper applies the servers, their limits, the version and the imported data of the world.
 func (w World) setUpZooKeeper(t *testing.T, s *scenarios.Scenario, asProcesses bool) error {
 	t.Helper()
-	if err := private.Of(s).Apply(s, settings.Resolved{Settings: w.settings(asProcesses)}); err != nil {
+	if err := scenarios.Apply(s, settings.Resolved{Settings: w.settings(asProcesses)}); err != nil {
 		return fmt.Errorf("World.MinSession and MaxSession: %w", errors.Unwrap(err))
 	}
 	if w.Apache {

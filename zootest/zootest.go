@@ -14,7 +14,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/reports"
@@ -230,7 +229,7 @@ func (w World) scenario(name string, program func(p *Process), asProcesses bool)
 	if asProcesses {
 		runAsProcesses(s)
 	}
-	private.Of(s).Begin(s, w.settings(asProcesses))
+	scenarios.Begin(s, w.settings(asProcesses))
 	w.settle(s)
 	return s
 }

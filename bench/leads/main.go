@@ -14,7 +14,6 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -79,7 +78,7 @@ func (s *scores) addFinding(mistake, dir string, functions []string) error {
 	if err != nil {
 		return err
 	}
-	shown, others := private.Of(&f).Leads(f)
+	shown, others := f.Leads()
 	if len(shown) == 0 {
 		return nil
 	}

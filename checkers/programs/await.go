@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // stall is a lock, an election, a barrier or a queue that makes no progress. It contradicts a rule once it has lasted.
@@ -38,7 +37,7 @@ func atMomentSince(l *history.Log, usable *history.Fact, now clock.Instant, use 
 		x := newRun(e)
 		// The service may keep the lock of a program that has returned, so a wait behind it is no stall. How long the
 		// runs of stored plans last depends on this too.
-		x.KeepAbandoned, x.BroadWaits = true, private.Of(l).BroadWaits
+		x.KeepAbandoned, x.BroadWaits = true, l.BroadWaits
 		x.Healed = cmp.Or(usable, x.Healed)
 		if x.Healed == nil {
 			return

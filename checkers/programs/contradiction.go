@@ -6,7 +6,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // contradiction is what a rule has observed. Only the table of excuses decides whether it is a finding.
@@ -26,14 +25,14 @@ func (x *run) decide(r *checkers.Result, c contradiction) { show(r, c, excuses.F
 func show(r *checkers.Result, c contradiction, e excuses.Excuse) {
 	evidence := slices.Concat(c.evidence, e.Proof)
 	if class, found := e.Class(); found {
-		private.Of(r).NextDefect = e.DefectName()
+		r.NextDefect = e.DefectName()
 		r.FindWithCause(c.cause, c.rule, c.shape, class, evidence, "%s%s%s", c.text, e.How, c.advice)
 		return
 	}
 	if e.Defect != "" {
 		r.Threat(e.Defect, 1)
 	}
-	e.Count(&private.Of(r).Excused, c.rule, c.text+e.How, evidence)
+	e.Count(&r.Excused, c.rule, c.text+e.How, evidence)
 }
 
 // Defect is a known defect of the current release of a client library. Its users cannot fix it, so a run that shows it is

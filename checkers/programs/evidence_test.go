@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -49,7 +48,7 @@ func TestACallExcusesAHolderOnlyWhileItCanLast(t *testing.T) {
 
 	require.True(t, partitionedHolder(works).heal().undecided())
 	older := partitionedHolder(works).heal()
-	private.Of(&older.log).BroadWaits = true
+	older.log.BroadWaits = true
 	require.False(t, older.undecided())
 }
 

@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -40,7 +39,7 @@ func checkHangs(x *run, r *checkers.Result) {
 		return
 	}
 	for _, h := range x.hangs(c, r) {
-		private.Of(r).NextDefect = h.defect
+		r.NextDefect = h.defect
 		r.Find(Stuck, h.shape, outcome.Bug, slices.Concat(h.evidence, x.lastTurn()), "the programs were told to stop at %s, and at %s: %s",
 			c.Guest.Since, c.At, strings.Join(h.texts, "; "))
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -59,7 +58,7 @@ func TestAProtectedCreateThatMissesItsParentIsAKnownDefect(t *testing.T) {
 	const prefix = "/lock/_c_0123456789abcdef0123456789abcdef-lock-"
 	lookUp := func(code wire.Code, status history.Status) *script {
 		s := begin()
-		private.Of(&s.log).HoldRules = true
+		s.log.HoldRules = true
 		s.send(1, history.Op{Name: "create", Path: prefix}, history.Unknown)
 		s.send(1, history.Op{Name: "getChildren2", Path: "/lock", Code: code}, status)
 		s.change(prefix+"0000000000", 1, "")
@@ -75,7 +74,7 @@ func TestOverstays(t *testing.T) {
 	// Client 1 is cut off from a service without sessions, and client 2 takes the lock.
 	replaced := func(lease time.Duration) *script {
 		s := &script{}
-		private.Of(&s.log).HoldRules = true
+		s.log.HoldRules = true
 		if lease > 0 {
 			s.tell(1, history.LeaseGranted, "", &history.Guest{TTL: lease})
 		}

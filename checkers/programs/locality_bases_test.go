@@ -5,7 +5,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -65,7 +64,7 @@ var baseHistories = []baseHistory{
 	}},
 	{row: "unreachable", write: func(evidence bool) *script {
 		s := &script{}
-		private.Of(&s.log).HoldRules = true
+		s.log.HoldRules = true
 		s.lockOp(1, history.Acquire, history.OK, func() {})
 		s.fault("cut", 1, time.Second, 2*time.Second)
 		s.lockOp(2, history.Acquire, history.OK, func() {})
@@ -169,7 +168,7 @@ func when(evidence bool, do func(*script)) func(*script) {
 // beginWithSession is begin under the rules of holds. Client 1 has a session of 4 s, in which it hears nothing more.
 func beginWithSession() *script {
 	s := begin()
-	private.Of(&s.log).HoldRules = true
+	s.log.HoldRules = true
 	s.log.Ops[0].Detail = &history.Detail{TimeoutMillis: 4000}
 	return s
 }

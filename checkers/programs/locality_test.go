@@ -22,7 +22,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -301,7 +300,7 @@ const zxidGap = 100
 // mixedWith returns a copy of a history with additions, and whether the run would still be waiting where the history gave up.
 func (s *script) mixedWith(additions []addition) (mixed *script, awaited bool) {
 	mixed = &script{session: map[int]wire.SessionID{}}
-	private.Of(&mixed.log).HoldRules = private.Of(&s.log).HoldRules
+	mixed.log.HoldRules = s.log.HoldRules
 	mixed.log.Initial = s.log.Initial
 	slots, calls, gap := s.slots(), map[*history.Op]history.Handle{}, either[wire.Zxid](s.isRecorded(), 1, zxidGap)
 	for _, e := range s.events() {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -33,7 +32,7 @@ func TestPermitFreed(t *testing.T) {
 	semaphore(leaks, 2).giveUp().finds(t, leaked)
 
 	older := semaphore(leaks, 1, 2)
-	private.Of(&older.log).BroadWaits = true
+	older.log.BroadWaits = true
 	require.False(t, older.undecided())
 
 	for name, first := range map[string]func(*script){

@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // probe is the client that no fault selects. It is not a guest.
@@ -17,7 +16,7 @@ const probe = 0
 // run is the history of a run with guests.
 type run struct{ *held.Index }
 
-func newRun(e *checkers.Evidence) *run { return &run{private.Of(e).Index} }
+func newRun(e *checkers.Evidence) *run { return &run{e.Index} }
 
 // hostNamer is a history, or the result of its check.
 type hostNamer interface{ HostName(client int) string }

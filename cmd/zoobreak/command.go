@@ -17,7 +17,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/host/container/store"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -253,7 +252,7 @@ func readProgram(named ...string) (*scenarios.Scenario, error) {
 		if servers := os.Getenv(serversEnv); servers != "" {
 			return d.readBeside(servers, text, r)
 		}
-		d.Scenario, d.file, err = private.Of(new(spec.File)).ReadWith(text, r)
+		d.Scenario, d.file, err = spec.ReadWith(text, r)
 		return err
 	})
 	if placed := new(jsonplace.Error); errors.As(err, &placed) { // the user has seen no file
@@ -265,9 +264,9 @@ func readProgram(named ...string) (*scenarios.Scenario, error) {
 		return nil, usage("%v", err)
 	}
 	if invoked.Lacks&settings.Servers != 0 {
-		private.Of(d.Scenario).RemoveEnsemble(d.Scenario)
+		scenarios.RemoveEnsemble(d.Scenario)
 	}
-	d.text = private.Of(d.file).Text
+	d.text = d.file.Text
 	d.addChecker()
 	read[programEnv] = d
 	return d.Scenario, nil
@@ -281,7 +280,7 @@ func (d *described) readBeside(servers string, program []byte, r settings.Reques
 	if _, d.file, err = spec.Read(program); err != nil {
 		return err
 	}
-	if d.Scenario, d.file, err = private.Of(d.file).ReadBeside(servers, program, r); err != nil {
+	if d.Scenario, d.file, err = spec.ReadBeside(servers, program, r); err != nil {
 		return usage("--servers: %v", err)
 	}
 	store.Pin(d.System.Images())
@@ -293,7 +292,7 @@ func (d *described) readBeside(servers string, program []byte, r settings.Reques
 func withPrograms(c cmdline.Command, s *scenarios.Scenario, out *outcome.Outcome) cmdline.Command {
 	c = c.With(flagsOf(s)...)
 	if d, ok := source(s); ok && d.runsPrograms() {
-		return c.With(withoutSecrets(d.named, private.Of(s).Secrets(s, out).Mask())...)
+		return c.With(withoutSecrets(d.named, scenarios.Secrets(s, out).Mask())...)
 	}
 	return c
 }
@@ -332,7 +331,7 @@ func changedPrograms(s *scenarios.Scenario, r *campaign.Record) (notes []string)
 			notes = append(notes, "the finding had no role "+now.Role)
 			continue
 		}
-		if then := private.Of(s).Secrets(s, nil).Mask().Words(r.Commands[i].Args); !slices.EqualFunc(then, now.Args, secret.Covers) {
+		if then := scenarios.Secrets(s, nil).Mask().Words(r.Commands[i].Args); !slices.EqualFunc(then, now.Args, secret.Covers) {
 			notes = append(notes, fmt.Sprintf("the command of %s differs: the finding ran %s", now.Role, strings.Join(then, " ")))
 			continue
 		}

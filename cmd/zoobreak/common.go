@@ -13,7 +13,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -56,7 +55,7 @@ func lookUp(name string) (*scenarios.Scenario, error) {
 		}
 	}
 	for _, s := range fromFiles() {
-		if private.Of(s).Owns(s, name) {
+		if scenarios.Owns(s, name) {
 			return s, nil
 		}
 	}

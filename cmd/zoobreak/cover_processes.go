@@ -13,7 +13,6 @@ import (
 	"sync"
 
 	"github.com/zoobreak/zoobreak/internal/host/cover"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -62,7 +61,7 @@ func (f huntFlags) huntAndCover(ctx context.Context, cfg campaign.Config, announ
 	if !f.coversProcesses(cfg.Scenarios) {
 		return campaign.Hunt(ctx, cfg)
 	}
-	recorded := private.Of(cfg.Pool).Lab.RecordSeeds()
+	recorded := cfg.Pool.Lab.RecordSeeds()
 	summary, found, err := campaign.Hunt(ctx, cfg)
 	if err != nil || ctx.Err() != nil || summary.Findings > 0 {
 		return summary, found, err

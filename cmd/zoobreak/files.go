@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/container/store"
 	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/warnings"
@@ -68,7 +67,7 @@ func readScenario(name string) (*scenarios.Scenario, error) {
 	var s *scenarios.Scenario
 	var f *spec.File
 	err = invoked.Fit(func(r settings.Request) (err error) {
-		s, f, err = private.Of(new(spec.File)).ReadFileWith(name, r)
+		s, f, err = spec.ReadFileWith(name, r)
 		return err
 	})
 	if err != nil {
@@ -76,7 +75,7 @@ func readScenario(name string) (*scenarios.Scenario, error) {
 	}
 	text, err := os.ReadFile(file)
 	if !strings.EqualFold(filepath.Ext(name), ".json") {
-		text, err = private.Of(f).JSON(f)
+		text, err = f.JSON()
 	}
 	if err != nil {
 		return nil, internal(err)

@@ -13,7 +13,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/settings"
@@ -151,7 +150,7 @@ func (t *frameworkTest) configOfSeeds(args []string) (cfg campaign.Config, err e
 	}
 	cfg, _, err = t.prepare(t.c, args)
 	if err == nil && t.runner.pool != nil && t.runner.poolClients == t.scenario.Clients && cfg.Code == nil {
-		private.Of(cfg.Pool).Adopt(cfg.Pool, t.runner.pool)
+		cfg.Pool.Adopt(t.runner.pool)
 	}
 	t.runner.closePool()
 	cfg.FinishSweep, t.runner.pool = false, cfg.Pool
@@ -213,7 +212,7 @@ func (t *frameworkTest) open(args []string) (err error) {
 	for _, w := range t.scenario.file.Warnings() {
 		t.result.warn(warnings.InputSuspect, "scenario file", "%s: %v", cmp.Or(t.scenario.program.servers, args[0]), w)
 	}
-	return cmp.Or(t.describe(s), admitExpectations([]*scenarios.Scenario{s}), internal(private.Of(s).StartSources(s)))
+	return cmp.Or(t.describe(s), admitExpectations([]*scenarios.Scenario{s}), internal(scenarios.StartSources(s)))
 }
 
 // describe turns the flags into the test to run.

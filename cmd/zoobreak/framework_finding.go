@@ -13,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	rec "github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
@@ -55,7 +54,7 @@ func (t *frameworkTest) save(f campaign.Found, plan, out string) (string, error)
 	if err := campaign.MakeOut(t.out); err != nil {
 		return "", err
 	}
-	private.Of(&f).Test, f.Command = t.test.name, t.replayCommand(cmp.Or(plan, filepath.Join(out, f.Name())))
+	f.Test, f.Command = t.test.name, t.replayCommand(cmp.Or(plan, filepath.Join(out, f.Name())))
 	return publish(f, out, true)
 }
 
@@ -110,7 +109,7 @@ func stackOfFailedTest(f reports.Finding) []rec.Line {
 
 // callSiteOf returns the stack of the call that reports point at, if there is one.
 func callSiteOf(f reports.Finding) (stack []rec.Line) {
-	for _, l := range private.Of(&f).OffendingCall(f) {
+	for _, l := range f.OffendingCall() {
 		l.Function = qualified(l)
 		stack = append(stack, l)
 	}

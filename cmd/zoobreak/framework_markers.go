@@ -3,7 +3,6 @@ package main
 import (
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -36,7 +35,7 @@ func (t *frameworkTest) readMarkers(s campaign.Summary) {
 			t.result.warn(warnings.EndsEarly, "", "%s %s; repeat its work for ten seconds or more", t.test.name, a.Name)
 		}
 		if s.Scope != nil {
-			private.Of(s.Scope).Forget(s.Scope, a)
+			s.Scope.Forget(a)
 		}
 	}
 }

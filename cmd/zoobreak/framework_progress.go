@@ -12,7 +12,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -71,8 +70,8 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Confi
 			t.progress.announce(why)
 		}
 	}
-	private.Of(&cfg).AfterSeeds = func(step string) { t.progress.set("%s", step) }
-	private.Of(&cfg).Finished = func(f campaign.Found) {
+	cfg.AfterSeeds = func(step string) { t.progress.set("%s", step) }
+	cfg.Finished = func(f campaign.Found) {
 		t.progress.follow(status.String)
 		if cfg.KeepGoing && t.fails(f) { // otherwise another finding may be reported in its place
 			t.announce(f)

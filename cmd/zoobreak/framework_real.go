@@ -10,8 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/realrun"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
@@ -57,7 +57,7 @@ const thisPlatform = runtime.GOOS + "/" + runtime.GOARCH
 
 // runReal replays the plans until one reproduces. Without any it makes a run without faults.
 func (t *frameworkTest) runReal(plans []string) error {
-	if err := private.Of(t.scenario.Scenario).AdmitRealTime(t.scenario.Scenario); err != nil { // a build gives the option to all tests
+	if err := scenarios.AdmitRealTime(t.scenario.Scenario); err != nil { // a build gives the option to all tests
 		t.result.conclude(testSkipped, "only clients of ZooKeeper run in real time, and this test does not: %v", err)
 		return nil
 	}
@@ -100,7 +100,7 @@ func (t *frameworkTest) realReplayOf(file string) (*realrun.Replay, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !private.Of(s).Owns(s, r.Plan.Scenario) {
+	if !scenarios.Owns(s, r.Plan.Scenario) {
 		return nil, usage("%s is a plan of the scenario %s, and the test runs %s", t.test.shownPath(file), r.Plan.Scenario, s.Name)
 	}
 	return t.test.real.replayOf(s, r)

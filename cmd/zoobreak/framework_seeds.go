@@ -5,7 +5,6 @@ import (
 	"math"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/warnings"
@@ -26,7 +25,7 @@ func (t *frameworkTest) showSeeds(x *regression.Result) error {
 		r.printf("Also found, in seed %v: %s\n", f.Seed, f.Finding.Signature)
 	}
 	if x.Verbose {
-		defer r.printf("%s\n", private.Of(x.Seeds.Config.Pool).Lab.Activity().Purposes())
+		defer r.printf("%s\n", x.Seeds.Config.Pool.Lab.Activity().Purposes())
 	}
 	switch {
 	case r.Verdict != "":
@@ -49,7 +48,7 @@ func (t *frameworkTest) showSeeds(x *regression.Result) error {
 func (t *frameworkTest) pass(x *regression.Result) {
 	r, s := &t.result, x.Seeds
 	if t.test.framework != "" && s.Scope != nil {
-		s.Scope = private.Of(s.Scope).InFramework(*s.Scope, t.scenario.programRole())
+		s.Scope = s.Scope.InFramework(t.scenario.programRole())
 	}
 	if x.FaultsOff {
 		r.warn(warnings.FaultsOff, "", "no fault was injected and no saved plan was run, as asked")

@@ -19,7 +19,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -280,7 +279,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 	}
 	b := newBoard(p, cfg)
 	cfg.Listen = p.listener(ctx, b, result, tours(c, args))
-	private.Of(&cfg).AfterSeeds, private.Of(&cfg).Finished = p.step, p.saveFinished
+	cfg.AfterSeeds, cfg.Finished = p.step, p.saveFinished
 	if f.result != "" { // what nobody will read is not kept: it grows with every run
 		cfg.Listen.Record = result.Add
 	}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -41,7 +40,7 @@ func (s *searchStatus) update(summary campaign.Summary) (estimate string) {
 	defer s.mu.Unlock()
 	s.seeds, s.findings = summary.Runs, summary.Findings
 	if c := s.config; c.For == 0 {
-		if a := private.Of(c.Pool).Lab.Activity(); a.Runs > c.Pool.Size() {
+		if a := c.Pool.Lab.Activity(); a.Runs > c.Pool.Size() {
 			s.estimate = progress.Estimate(s.seeds, c.Runs(), time.Since(a.FirstEnded), s.setting)
 		}
 	}
@@ -55,8 +54,8 @@ func (s *searchStatus) String() string {
 	if c.For == 0 {
 		seeds = fmt.Sprintf("%d of %d seeds", s.seeds, c.Runs())
 	}
-	a := private.Of(c.Pool).Lab.Activity()
-	lacksArchives := func(x *scenarios.Scenario) bool { return len(x.Commands()) > 0 && private.Of(x).LacksArchives(x) }
+	a := c.Pool.Lab.Activity()
+	lacksArchives := func(x *scenarios.Scenario) bool { return len(x.Commands()) > 0 && scenarios.LacksArchives(x) }
 	s.hasArchives = s.hasArchives || a.Runs > 0 || !slices.ContainsFunc(c.Scenarios, lacksArchives)
 	switch {
 	case !s.hasArchives:
@@ -76,7 +75,7 @@ func (s *searchStatus) takeUnshared() string {
 	if s.toldUnshared || time.Since(s.began) < longWait {
 		return ""
 	}
-	why := private.Of(s.config.Pool).Lab.Activity().Unshared()
+	why := s.config.Pool.Lab.Activity().Unshared()
 	s.toldUnshared = why != ""
 	return why
 }

@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -59,7 +58,7 @@ func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayF
 	_, _ = standing.AcceptStanding(campaign.Acceptances) // a broken file is no reason to refuse a replay
 	o.Accepted = append(standing.Patterns(), expectations([]*scenarios.Scenario{s.scenario})...)
 	o.Exact = neighbors.Exact{Fresh: true, History: true, Trace: flags.trace || flags.out != "", Until: flags.until}
-	x, err := private.Of(r).Check(c.Context(), r, s.pool, o)
+	x, err := r.Check(c.Context(), s.pool, o)
 	done()
 	if err != nil {
 		return x.Classified, nil, internal(err)

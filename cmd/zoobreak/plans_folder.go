@@ -13,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
@@ -110,7 +109,7 @@ func (f *plansFlags) addTo(c *cobra.Command, folders []string) error {
 			return usage("--add: %v", err)
 		}
 		unmade := ownfiles.MakeDir(folders[0], ownfiles.Shared)
-		file, _, err := private.Of(r).Keep(r, filepath.Join(folders[0], r.FileName()))
+		file, _, err := r.Keep(filepath.Join(folders[0], r.FileName()))
 		if err = cmp.Or(unmade, err); err != nil {
 			return usage("--add: %v", err)
 		}
@@ -221,7 +220,7 @@ func (f *plansFlags) open(r *campaign.Repro) (*scenarios.Scenario, *worker.Pool,
 	s, err := f.scenarioFor(r.Plan.Clients)
 	switch {
 	case err != nil:
-	case !private.Of(s).Owns(s, r.Plan.Scenario):
+	case !scenarios.Owns(s, r.Plan.Scenario):
 		err = fmt.Errorf("it is a plan of the scenario %s, and what follows \"--\" is %s", r.Plan.Scenario, s.Name)
 	case s.HasInProcessGuests():
 		err = errors.New("its scenario has in-process guests; use replay")

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
@@ -51,7 +50,7 @@ func (f *plansFlags) plansOf(s *scenarios.Scenario, folder string) (files []stri
 // had the name runs it, unless the plan is too new for that and a file has the name today.
 func (f *plansFlags) ownerOf(p *scenarios.Plan, s *scenarios.Scenario) string {
 	const lastWithSharedNames = 13
-	if p.Scenario != s.Name && private.Of(s).Owns(s, p.Scenario) && (p.Engine <= lastWithSharedNames || !f.scenarioExists(p.Scenario)) {
+	if p.Scenario != s.Name && scenarios.Owns(s, p.Scenario) && (p.Engine <= lastWithSharedNames || !f.scenarioExists(p.Scenario)) {
 		return s.Name
 	}
 	return p.Scenario
@@ -74,7 +73,7 @@ func (f *plansFlags) scenarioExists(name string) bool {
 	for _, dir := range dirs {
 		entries, _ := os.ReadDir(dir) // a directory that cannot be listed shows no scenario
 		for _, e := range entries {
-			if isScenarioFile(e.Name()) && private.Of(new(spec.File)).DeclaredName(filepath.Join(dir, e.Name())) == name {
+			if isScenarioFile(e.Name()) && spec.DeclaredName(filepath.Join(dir, e.Name())) == name {
 				return true
 			}
 		}

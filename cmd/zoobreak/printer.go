@@ -17,7 +17,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/progress"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/reports"
@@ -322,7 +321,7 @@ func told(found []campaign.Found) (all []campaign.Told) {
 }
 
 func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, interrupted bool) {
-	activity := private.Of(p.config.Pool).Lab.Activity()
+	activity := p.config.Pool.Lab.Activity()
 	if p.json {
 		line := lineOfSummary(s)
 		line.RunsByPurpose = activity.ByPurpose

@@ -10,7 +10,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -40,7 +39,7 @@ type savedRun struct {
 func (p *publisher) publish(f campaign.Found, out string, withPlots bool) (dir string, err error) {
 	dir = filepath.Join(out, f.Name())
 	f.Package, f.Arguments = packageOf(f.Scenario), argumentsOf(f)
-	if len(f.Arguments) > 0 && (f.Command == "" || private.Of(&f).Test == "") { // a framework's test keeps its own command
+	if len(f.Arguments) > 0 && (f.Command == "" || f.Test == "") { // a framework's test keeps its own command
 		f.Command = withPrograms(replayOf(dir, f.Scenario.Tier()), f.Scenario, f.Outcome).String()
 	}
 	p.recent = slices.DeleteFunc(p.recent, func(r savedRun) bool { return r.dir == dir })
@@ -67,14 +66,13 @@ func (p *publisher) publish(f campaign.Found, out string, withPlots bool) (dir s
 
 // share writes the directory of another finding of the run. It fails on a file system without hard links.
 func (r savedRun) share(f campaign.Found, out string, withPlots bool) error {
-	private.Of(&f).LinksRun = true
+	f.LinksRun = true
 	_, err := f.Publish(out, func(staged string) error {
 		opened, err := campaign.Open(staged)
 		if err := cmp.Or(err, keepScenario(f.Scenario, staged), r.linkInto(staged)); err != nil {
 			return err
 		}
-		opened.Outcome.History, opened.Messages = r.opened.Outcome.History, r.opened.Messages
-		*private.Of(&opened) = *private.Of(&r.opened) // the decoded traffic
+		opened.ShareRun(r.opened)
 		_, err = renderOpened(opened, staged, filepath.Join(out, f.Name()), plotsIf(withPlots, reportdir.MissingPlots))
 		return err
 	})

@@ -16,7 +16,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -88,7 +87,7 @@ func openSaved(c *cobra.Command, path string, workers int) (s saved, err error) 
 		return s, err
 	}
 	if r := s.record; r != nil {
-		r.Finding.Signature = private.Of(s.scenario).MaskSignature(s.scenario, r.Finding.Signature)
+		r.Finding.Signature = scenarios.MaskSignature(s.scenario, r.Finding.Signature)
 	}
 	for _, note := range changedPrograms(s.scenario, s.record) {
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s\n", note)
@@ -225,7 +224,7 @@ func (s saved) show(c *cobra.Command, path string, o *outcome.Outcome, out strin
 		w = io.Discard
 	}
 	found, shown := s.findingIn(o)
-	missing := private.Of(s.scenario).MissingProperties(s.scenario, s.plan)
+	missing := scenarios.MissingProperties(s.scenario, s.plan)
 	switch {
 	case !shown && missing != "":
 		printable.Fprintf(w, "\nno verdict: %s\n", missing)

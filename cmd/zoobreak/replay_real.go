@@ -14,7 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/realrun"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -61,7 +60,7 @@ func (f realFlags) check(c *cobra.Command, excluded ...string) error {
 func (f realFlags) replayOf(s *scenarios.Scenario, r *campaign.Repro) (*realrun.Replay, error) {
 	x := &realrun.Replay{Scenario: s, Runs: max(1, f.runs), Apache: settingsOf(s).Apache, Debug: f.debug}
 	if r == nil {
-		private.Of(s).RemoveFaults(s)
+		scenarios.RemoveFaults(s)
 		x.Plan = s.Draw(1)
 	} else {
 		x.Plan, x.Unshrunk, x.Signature = r.Plan, r.Neighbors.Unshrunk(), r.Signature

@@ -15,7 +15,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/export"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -129,7 +128,7 @@ func renderReports(dir, named string, plot plotter) (reports.Finding, error) {
 
 // renderOpened is renderReports for a finding that has been read.
 func renderOpened(f reports.Finding, dir, named string, plot plotter) (reports.Finding, error) {
-	private.Of(&f).Decode(f)
+	f.Decode()
 	addCommands(&f, named)
 	f.Dir, f.Files = named, outputFiles(dir)
 	if f.Outcome.Tier != processTier && len(f.Arguments) == 0 { // a module would lack the programs

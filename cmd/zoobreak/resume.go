@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -33,8 +32,8 @@ func openJournal(say io.Writer, cfg campaign.Config, test *usertest.Test, f hunt
 	j.Failed = func(err error) { printable.Fprintf(say, "zoobreak: this hunt cannot be resumed: %v\n", err) }
 	switch {
 	case err != nil || !f.resume:
-	case private.Of(j).Stale != nil:
-		printable.Fprintf(say, "starting over: %v\n", private.Of(j).Stale)
+	case j.Stale != nil:
+		printable.Fprintf(say, "starting over: %v\n", j.Stale)
 	case j.Resumes():
 		printable.Fprintf(say, "resuming: earlier results are read from %s\n", f.out)
 	default:
@@ -78,7 +77,7 @@ func writeVariables(w io.Writer, s *scenarios.Scenario) {
 // writeChecker writes what chooses the files of an external checker. That gets the whole environment, most of which differs
 // from one shell to the next, so only search paths such as PYTHONPATH count.
 func writeChecker(w io.Writer, s *scenarios.Scenario) {
-	if len(private.Of(s).Sources) == 0 {
+	if len(s.Sources) == 0 {
 		return
 	}
 	for _, entry := range slices.Sorted(slices.Values(os.Environ())) {

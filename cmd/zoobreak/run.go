@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -167,7 +166,7 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 // runSeed makes the runs that a hunt makes for a seed. It returns the one that stands for the seed, and gives the request its plan.
 func runSeed(c *cobra.Command, pool *worker.Pool, s *scenarios.Scenario, q *worker.Request) (*outcome.Outcome, error) {
 	config := &campaign.Config{Pool: pool}
-	run, err := private.Of(config).RunSeed(config, s, *q)
+	run, err := config.RunSeed(s, *q)
 	if err != nil {
 		return nil, err
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/properties/external"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -56,24 +55,23 @@ func (v invocation) anyTest() (settings.Resolved, error) {
 	return x, nil
 }
 
-func settingsOf(s *scenarios.Scenario) settings.Resolved { return private.Of(s).Settings }
+func settingsOf(s *scenarios.Scenario) settings.Resolved { return s.Settings }
 
 // configure applies the settings to a built-in scenario. One that was read from a file has them already.
 func configure(s *scenarios.Scenario) error {
-	own := private.Of(s)
-	if len(invoked.Checker) > 0 && len(own.Sources) == 0 {
+	if len(invoked.Checker) > 0 && len(s.Sources) == 0 {
 		return usage("--checker goes with a program, or a scenario file that has roles; %s is neither", s.Name)
 	}
-	if own.Settings.Facts == 0 && len(invoked.Entries) > 0 {
-		x, err := invoked.With(own.Facts(s)).Resolve(own.Asked(s))
+	if s.Settings.Facts == 0 && len(invoked.Entries) > 0 {
+		x, err := invoked.With(scenarios.Facts(s)).Resolve(scenarios.Asked(s))
 		if err == nil {
-			err = own.Apply(s, x)
+			err = scenarios.Apply(s, x)
 		}
 		if err != nil {
 			return usage("%s: %v", s.Name, err)
 		}
 	}
-	warnOfSettings(own.Settings.Warnings...)
+	warnOfSettings(s.Settings.Warnings...)
 	return withChosenServers(s)
 }
 
@@ -98,11 +96,10 @@ var flagChecker = sync.OnceValue(func() *external.Checker { return external.New(
 
 // addChecker gives a scenario that has just been read the properties of --checker.
 func (d described) addChecker() {
-	own := private.Of(d.Scenario)
 	if len(invoked.Checker) > 0 && d.runsPrograms() {
-		own.Sources = append(own.Sources, flagChecker())
+		d.Scenario.Sources = append(d.Scenario.Sources, flagChecker())
 	}
-	for _, checker := range own.Sources {
+	for _, checker := range d.Scenario.Sources {
 		if invoked.Has&settings.Regression == 0 { // a test is neither resumed nor merged
 			checker.WatchFiles()
 		}
@@ -126,7 +123,7 @@ func flagsOf(s *scenarios.Scenario) []string {
 	if i := slices.Index(flags, "--clients"); i >= 0 && s.Test == nil { // a program has it among its own, as its plan says
 		flags = slices.Delete(flags, i, i+2)
 	}
-	return slices.Concat(flags, installationFlags(s), private.Of(s).Secrets(s, nil).Mask().Words(invoked.programFlags()))
+	return slices.Concat(flags, installationFlags(s), scenarios.Secrets(s, nil).Mask().Words(invoked.programFlags()))
 }
 
 // keyOf is equal for two hunts of a scenario only if their flags and variables let one continue the other.

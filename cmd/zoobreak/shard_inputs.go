@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/host/readset"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -16,7 +15,7 @@ import (
 // inputsOfShard returns the value of campaign.Result.Inputs.
 func inputsOfShard(cfg campaign.Config, began time.Time) readset.Portable {
 	dir := projectDir(cfg.Scenarios[0])
-	inputs := readset.OfProject(dir, private.Of(cfg.Pool).Inputs(), began)
+	inputs := readset.OfProject(dir, cfg.Pool.Inputs(), began)
 	for _, s := range cfg.Scenarios {
 		inputs = inputs.With(readset.OfText("the settings of "+s.Name, []byte(keyOf(s)), dir))
 		if d, ok := source(s); ok && d.runsPrograms() {

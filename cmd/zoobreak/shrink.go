@@ -17,7 +17,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -94,7 +93,7 @@ func (s saved) offerReplacement(p *printer, f campaign.Found, old string, stored
 	f.Tags = s.test.Tags
 	r := f.Repro(s.test.Path)
 	r.Neighbors = &neighbors.Stored{Limits: stored.Limits, Original: f.Original}
-	err := private.Of(r).Measure(p.c.Context(), r, s.pool, neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest})
+	err := r.Measure(p.c.Context(), s.pool, neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest})
 	if err != nil && !errors.Is(err, worker.ErrInterrupted) { // after Ctrl-C, the plan is useful without a rate
 		return err
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -56,7 +55,7 @@ func chooseOrTest(args []string) ([]*scenarios.Scenario, *usertest.Test, error) 
 // ofTest stands for a scenario that only the test knows, and which its process therefore judges.
 func ofTest(r *campaign.Repro) *scenarios.Scenario {
 	s := &scenarios.Scenario{Name: r.Plan.Scenario, Summary: "a test of " + r.Package, Test: &scenarios.UserTest{Package: r.Package}}
-	private.Of(s).Settings, _ = invoked.anyTest() // the test applies them, and the command has checked them
+	s.Settings, _ = invoked.anyTest() // the test applies them, and the command has checked them
 	if r.Tier != "exact" {
 		s.Guest = func(*guest.Process, []workloads.Op) {}
 	}

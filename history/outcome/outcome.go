@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Verdict is what a check says. The zero value is Unknown, so a check that forgets to
@@ -77,8 +76,9 @@ const (
 
 // Finding is one broken rule in one run.
 type Finding struct {
-	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-	findingPrivate
+	// Repeats are later occurrences. The judge needs them, because an excuse for the first need not cover the others.
+	// One without a Rule has only its own class, message, detail, evidence and assertion.
+	Repeats []Finding `json:"-"`
 
 	Checker string `json:"checker"`
 	Rule    string `json:"rule"` // short name, e.g. ME-effect
@@ -130,15 +130,6 @@ type Finding struct {
 	Warning history.WarningKind `json:"warning,omitempty"`
 	// Transactions are those that an anomaly of isolation is about. The sentences call them T1, T2 and so on.
 	Transactions []Transaction `json:"transactions,omitempty"`
-}
-
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type findingPrivate = private.Field[occurrences]
-
-// occurrences are on their way from a checker to the judge, because an excuse for the first need not cover the others.
-type occurrences struct {
-	// Repeats are the later ones. One without a Rule has only its own class, message, detail, evidence and assertion.
-	Repeats []Finding
 }
 
 // KnownBug identifies a known bug.

@@ -5,7 +5,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -51,7 +50,7 @@ func (t *Tap) Got(at clock.Instant, b []byte) {
 // Broken is told that the connection ended. What was not answered never will be.
 func (t *Tap) Broken(at clock.Instant) {
 	t.deaf = true
-	if t.line != nil && t.guest && private.Of(t.log).HoldRules {
+	if t.line != nil && t.guest && t.log.HoldRules {
 		t.line.Closed = true
 	}
 	lost := func(op *history.Op) { op.Error = "connection lost" }

@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -146,7 +145,7 @@ func (n *Set) allowed(p *scenarios.Plan) *scenarios.Plan {
 	if n.scenario == nil {
 		return p
 	}
-	private.Of(n.scenario).Restrict(n.scenario, p)
+	n.scenario.Restrict(p)
 	if n.scenario.Admit(p) != nil {
 		return nil
 	}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
@@ -57,7 +56,7 @@ func (x *Replay) Admit() error {
 	if errPlatform != nil {
 		return errPlatform
 	}
-	if err := private.Of(s).AdmitRealTime(s); err != nil {
+	if err := scenarios.AdmitRealTime(s); err != nil {
 		return fmt.Errorf("only programs that are clients of ZooKeeper run in real time, and %s does not: %w", s.Name, err)
 	}
 	switch c := x.Debug.Client; {
@@ -84,7 +83,7 @@ func (x *Replay) withPlan(p *scenarios.Plan) *Replay {
 }
 
 func (x *Replay) apacheServer() (settings apache.Settings, classPath string, err error) {
-	if settings, err = private.Of(x.Scenario).StandaloneSettings(x.Scenario, x.Plan); err == nil {
+	if settings, err = scenarios.StandaloneSettings(x.Scenario, x.Plan); err == nil {
 		classPath, err = apachezk.ClassPath()
 	}
 	return settings, classPath, err
@@ -93,10 +92,10 @@ func (x *Replay) apacheServer() (settings apache.Settings, classPath string, err
 // Run makes the runs of an admitted plan, one after the other. When it returns, none of their processes or files is left.
 func (x *Replay) Run(ctx context.Context) (r Result, err error) {
 	s := x.Scenario
-	if err := private.Of(s).StartSources(s); err != nil { // or their start would stall the first run
+	if err := scenarios.StartSources(s); err != nil { // or their start would stall the first run
 		return r, err
 	}
-	if missing := private.Of(s).MissingProperties(s, x.Plan); missing != "" {
+	if missing := scenarios.MissingProperties(s, x.Plan); missing != "" {
 		x.Say(missing)
 	}
 	plan := x.applicablePlan(*x.Plan)
@@ -131,7 +130,7 @@ func (x *Replay) once(ctx context.Context, plan *scenarios.Plan) (out *outcome.O
 	if err := r.open(x.withPlan(plan)); err != nil {
 		return nil, "", err
 	}
-	out = private.Of(x.Scenario).RunInRealTime(x.Scenario, plan, x.Signature, r, x.Print)
+	out = scenarios.RunInRealTime(x.Scenario, plan, x.Signature, r, x.Print)
 	if r.err == nil && out.Setup != nil {
 		r.err = out.Setup
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -54,7 +54,7 @@ func (r *Result) noteUntested(u *untestedRuns, o *outcome.Outcome) {
 	if u.left > 0 {
 		return
 	}
-	_, control, err := private.Of(&r.Seeds.Config).Baseline(r.Seeds.Config.Pool, r.Scenario, 1)
+	_, control, err := campaign.Baseline(r.Seeds.Config.Pool, r.Scenario, 1)
 	switch {
 	case err != nil || control.History == nil: // the hunt's own runs report that
 	case r.testsNothing(control):

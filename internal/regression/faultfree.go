@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -38,7 +37,7 @@ func (r *Result) failsWithoutFaults(f campaign.Found, pool *worker.Pool) bool {
 
 // failureWithoutFaults returns nil if the run passes, or cannot be made.
 func (t *Test) failureWithoutFaults(s *scenarios.Scenario, seed uint64, pool *worker.Pool) *campaign.Found {
-	plan, o, err := private.Of(&campaign.Config{}).Baseline(pool, s, seed)
+	plan, o, err := campaign.Baseline(pool, s, seed)
 	if err != nil || o.Verdict != outcome.Fail {
 		return nil
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
@@ -42,8 +41,8 @@ func (r *Result) hunt(ctx context.Context, c campaign.Config) error {
 	if r.Expect != "" {
 		c.Extra, c.PastLimitations, s.untested.left = 0, false, 0
 	}
-	private.Of(&c).CanaryForPass = true
-	private.Of(&c).ReportsOne = !r.KeepGoing && r.Expect == "" && len(r.Plans) == 0 // a saved plan may have shown the first
+	c.CanaryForPass = true
+	c.ReportsOne = !r.KeepGoing && r.Expect == "" && len(r.Plans) == 0 // a saved plan may have shown the first
 	hunting, stop := ctx, func() {}
 	if r.Existing {
 		hunting, stop = context.WithCancel(ctx)
@@ -70,7 +69,7 @@ func (r *Result) hunt(ctx context.Context, c campaign.Config) error {
 		r.Warnings = append(r.Warnings, w)
 	}
 	for _, p := range r.Plans {
-		private.Of(&s.Summary).AddPlan(&s.Summary, p.Exact)
+		s.Summary.AddPlan(p.Exact)
 	}
 	if err == nil {
 		s.Verdict = r.policy().Decide(r.withSavedPlans(s.Results()))
@@ -114,7 +113,7 @@ func (t *Test) tolerates(f campaign.Found) bool {
 
 func (r *Result) planShows(f campaign.Found) bool {
 	return slices.ContainsFunc(r.Plans, func(p Plan) bool {
-		return p.Decides && private.Of(&f).AreAlike(p.Found, f)
+		return p.Decides && campaign.AreAlike(p.Found, f)
 	})
 }
 

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
@@ -37,7 +36,7 @@ func (t *Test) keep(ctx context.Context, pool *worker.Pool, f campaign.Found, dr
 // Rewrite replaces a file with a plan and the rate of its neighbors.
 func (t *Test) Rewrite(ctx context.Context, pool *worker.Pool, file string, r *campaign.Repro, f campaign.Found) (err error) {
 	if o := t.neighborOptions(f, "keeping the plan", neighbors.Always); o.When != neighbors.Never && !t.Unmeasured && ctx.Err() == nil {
-		err = private.Of(r).Measure(ctx, r, pool, o)
+		err = r.Measure(ctx, pool, o)
 	}
 	if ctx.Err() != nil { // a plan is useful without a rate
 		err = nil
@@ -63,7 +62,7 @@ func (t *Test) write(r *campaign.Repro, f campaign.Found) (file string, isNew bo
 	if err != nil {
 		return "", false, err
 	}
-	return private.Of(r).Keep(r, file)
+	return r.Keep(file)
 }
 
 func remove(draft string) {

@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
@@ -74,7 +73,7 @@ func (s *Seeds) seen(describe func(*recorded.Recipes) string) []string {
 // Excused returns the line of a pass that names what was excused, for a plan that no seeds follow.
 func (p Plan) Excused() []string {
 	var s Seeds
-	private.Of(&s.Summary).AddPlan(&s.Summary, p.Exact)
+	s.Summary.AddPlan(p.Exact)
 	return s.excused()
 }
 

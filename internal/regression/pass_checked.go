@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 )
@@ -50,7 +49,7 @@ func (r *Result) checked() []string {
 		return listLine("Checked", abridge(s.proven(slices.Sorted(maps.Keys(s.Examined)))))
 	}
 	names := abridge(slices.Concat(s.provenProperties(), s.provenAssertions(), s.proven(r.Checkers)))
-	unproven := private.Of(&s.Summary).Checkers
+	unproven := s.Summary.Unproven.Checkers
 	if slices.ContainsFunc(s.Endings, func(e outcome.RoleEnding) bool { return e.Died > 0 }) {
 		unproven = append(slices.Clip(unproven), "processes")
 	}
@@ -73,7 +72,7 @@ func (r *Result) checkedInFull() []string {
 
 func (s *Seeds) proven(checkers []string) []string {
 	return slices.DeleteFunc(slices.Clone(checkers), func(name string) bool {
-		return s.Examined[name] == 0 || slices.Contains(private.Of(&s.Summary).Checkers, name)
+		return s.Examined[name] == 0 || slices.Contains(s.Summary.Unproven.Checkers, name)
 	})
 }
 
@@ -85,7 +84,7 @@ func (s *Seeds) provenProperties() (names []string) {
 		violates := func(signature string) bool {
 			return outcome.Matches(p.Name, verdict.Pattern(signature).Rule(), signature)
 		}
-		if p.Judged > 0 && !slices.ContainsFunc(private.Of(&s.Summary).Properties, violates) {
+		if p.Judged > 0 && !slices.ContainsFunc(s.Summary.Unproven.Properties, violates) {
 			names = append(names, fmt.Sprintf("%q%s", p.Name, judgedShare(p)))
 		}
 	}

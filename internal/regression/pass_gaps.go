@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -15,7 +14,7 @@ func (s *Seeds) unchecked() (lines []string) {
 	if s.Scope == nil {
 		return nil
 	}
-	for _, gap := range private.Of(s.Scope).Gaps(s.Scope) {
+	for _, gap := range s.Scope.Gaps() {
 		lines = append(lines, "Not checked: "+gap+".")
 	}
 	return lines
@@ -28,13 +27,13 @@ func (r *Result) gaps() (lines []string) {
 	if len(s.Faults) == 0 && !r.Verbose {
 		lines = append(lines, "Not tested: any fault.")
 	}
-	if slices.ContainsFunc(s.Config.Scenarios, func(x *scenarios.Scenario) bool { return private.Of(x).SparesClients(x) }) {
+	if slices.ContainsFunc(s.Config.Scenarios, func(x *scenarios.Scenario) bool { return scenarios.SparesClients(x) }) {
 		lines = append(lines, "Not tested: restarts of your program; "+r.Advice.Restarts+".")
 	}
-	if slices.ContainsFunc(s.Config.Scenarios, func(x *scenarios.Scenario) bool { return private.Of(x).LacksThorough(x) }) {
+	if slices.ContainsFunc(s.Config.Scenarios, func(x *scenarios.Scenario) bool { return scenarios.LacksThorough(x) }) {
 		lines = append(lines, "Not tested: what production can do over minutes; "+r.Advice.Thorough+".")
 	}
-	if slices.ContainsFunc(s.Config.Scenarios, func(x *scenarios.Scenario) bool { return private.Of(x).LacksHabits(x) }) {
+	if slices.ContainsFunc(s.Config.Scenarios, func(x *scenarios.Scenario) bool { return scenarios.LacksHabits(x) }) {
 		lines = append(lines, "Not tested: whether your program takes up all its work again after the faults; set ZOOBREAK_STRICT=2.")
 	}
 	if fired, all, _ := caveats.Count(s.Aimed); 0 < fired && fired < all {

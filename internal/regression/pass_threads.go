@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
@@ -32,7 +31,7 @@ func ThreadLines(s campaign.Summary, verbose bool) []string {
 // threads also tells a test that has asked for slow threads if they have missed its code.
 func (s *Seeds) threads(verbose bool) []string {
 	asks := func(x *scenarios.Scenario) bool {
-		return private.Of(x).Settings.Has(settings.Threads) && !x.HasInProcessGuests()
+		return x.Settings.Has(settings.Threads) && !x.HasInProcessGuests()
 	}
 	if len(s.ThreadPoints) == 0 && s.Runs > 0 && slices.ContainsFunc(s.Config.Scenarios, asks) {
 		return []string{"Slow threads reached no code that is known to be yours. If that is in a jar or an installed package, set packages."}

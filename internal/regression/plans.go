@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
@@ -46,14 +46,14 @@ func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when
 		p.Says = err.Error()
 		return p
 	}
-	p.Repro.Signature = private.Of(p.Found.Scenario).MaskSignature(p.Found.Scenario, p.Repro.Signature)
+	p.Repro.Signature = scenarios.MaskSignature(p.Found.Scenario, p.Repro.Signature)
 	if p.Repro.Signature == "" && t.ExactUnsigned {
 		when = min(when, neighbors.IfSaved)
 	}
 	s, o := p.Found.Scenario, t.neighborOptions(p.Found, filepath.Base(file)+" passes", when)
 	o.Exact.History = o.Exact.History || p.Repro.Inputs != nil
 	o.Exact.BeforeHunt = o.Exact.BeforeHunt && s.Clients == t.Scenario.Clients // otherwise the plan has a worker of its own
-	c, err := private.Of(p.Repro).Check(ctx, p.Repro, p.Pool, o)
+	c, err := p.Repro.Check(ctx, p.Pool, o)
 	if err != nil {
 		p.Err, p.Says = err, file+": "+err.Error()
 		return p
@@ -92,7 +92,7 @@ func (t *Test) weighFindings(p *Plan) {
 func (t *Test) neighborOptions(f campaign.Found, why string, when neighbors.When) neighbors.Options {
 	o := t.Neighbors
 	o.Scenario, o.When, o.Accepted = f.Scenario, min(o.When, when), slices.Concat(t.Patterns(), t.Tolerated)
-	o.Budget = private.Of(&f).Budget
+	o.Budget = f.Budget
 	if o.Progress == nil {
 		o.Progress = func(p neighbors.Progress) { t.Progress(why + "; " + p.String()) }
 	}

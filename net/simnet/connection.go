@@ -186,7 +186,7 @@ func (h *Host) all() []*end {
 }
 
 // MostAccepted returns the greatest number of connections that h has dialed to one port of one host, and that are open there.
-func (writeHooks) MostAccepted(h *Host, port net.Port) (most int) {
+func (*Net) MostAccepted(h *Host, port net.Port) (most int) {
 	counts := map[*Host]int{}
 	for e := h.oldest; e != nil; e = e.newer {
 		if _, to, err := e.addr.Split(); err == nil && to == port && e == &e.c.ends[0] && e.peer.state == open {

@@ -1,7 +1,6 @@
 package simnet
 
 import (
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
 )
 
@@ -14,7 +13,7 @@ type interceptor = interface {
 
 // interceptorOf returns the interceptor of a connection, or nil. The hook is asked once, at the first write.
 func (n *Net) interceptorOf(c *connection) interceptor {
-	if intercept := private.Of(n).Intercept; intercept != nil && !c.offered {
+	if intercept := n.Intercept; intercept != nil && !c.offered {
 		dialer, listener := &c.ends[0], &c.ends[1]
 		c.offered = true
 		c.interceptor = intercept(dialer.host.name, listener.host.name, c.port, sender(dialer, listener))

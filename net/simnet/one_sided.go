@@ -2,7 +2,7 @@ package simnet
 
 // ResetOneEnd breaks the connections between two hosts as a firewall does that drops its state: one end gets a reset, and the
 // other keeps the connection until it writes or probes. It returns a function for each connection, which tells that end after all.
-func (writeHooks) ResetOneEnd(a, b *Host, atAcceptor bool) (tellPeers []func()) {
+func (*Net) ResetOneEnd(a, b *Host, atAcceptor bool) (tellPeers []func()) {
 	n := a.net
 	for _, e := range between(a, b) {
 		told, unaware := &e.c.ends[0], &e.c.ends[1]

@@ -4,8 +4,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 func TestTheAcceptorLearnsOfAOneSidedResetLate(t *testing.T) {
@@ -17,7 +15,7 @@ func TestTheAcceptorLearnsOfAOneSidedResetLate(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := build(1)
 			w.connect()
-			tells := private.Of(w.net).ResetOneEnd(w.server.h, w.client.h, false)
+			tells := w.net.ResetOneEnd(w.server.h, w.client.h, false)
 			require.Len(t, tells, 1)
 			w.pass(5000 * ms)
 			require.Equal(t, []string{"connected", reset}, w.client.seen)
@@ -38,7 +36,7 @@ func TestADialerThatOnlyReadsNeverLearnsOfAResetAtTheAcceptor(t *testing.T) {
 	const reset = "closed connection reset by peer"
 	w := build(1)
 	w.connect()
-	require.Len(t, private.Of(w.net).ResetOneEnd(w.server.h, w.client.h, true), 1)
+	require.Len(t, w.net.ResetOneEnd(w.server.h, w.client.h, true), 1)
 	w.pass(3_600_000 * ms)
 	require.Equal(t, []string{"connected"}, w.client.seen)
 	require.Equal(t, []string{"accepted", reset}, w.server.seen)

@@ -1,16 +1,12 @@
 package simnet
 
 import (
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net"
 )
 
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type netPrivate = private.Field[writeHooks]
-
-// writeHooks lets connections break inside a write, or delays writes. Each function may be nil.
-type writeHooks struct {
+// WriteHooks lets connections break inside a write, or delays writes. Each function may be nil.
+type WriteHooks struct {
 	// BreakAt is called for each write of at least two bytes that can reach its peer. If it returns a number from 1 to size-1,
 	// only so many bytes arrive, and then the connection is reset. If it returns 0, the write goes on as usual.
 	BreakAt func(from, to *Host, size int) int
@@ -22,10 +18,10 @@ type writeHooks struct {
 
 // breaksInside reports whether the connection has broken inside a write of e.
 func (n *Net) breaksInside(e *end, b []byte) bool {
-	if private.Of(n).BreakAt == nil || len(b) < 2 || !e.reachesPeer() {
+	if n.BreakAt == nil || len(b) < 2 || !e.reachesPeer() {
 		return false
 	}
-	at := private.Of(n).BreakAt(e.host, e.peer.host, len(b))
+	at := n.BreakAt(e.host, e.peer.host, len(b))
 	if at == 0 {
 		return false
 	}
@@ -43,7 +39,7 @@ func (e *end) reachesPeer() bool {
 // notePartial is called when a segment for e is lost, except for its first bytes, and all before it arrive.
 func (n *Net) notePartial(e *end, s segment, kept int) {
 	arrived := int(s.offset) + kept
-	if private.Of(n).Partial != nil && arrived > 0 {
-		private.Of(n).Partial(e.peer.host, e.host, arrived, int(s.writeSize))
+	if n.Partial != nil && arrived > 0 {
+		n.Partial(e.peer.host, e.host, arrived, int(s.writeSize))
 	}
 }

@@ -5,7 +5,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net/simnet"
 )
 
@@ -16,7 +15,7 @@ func TestAResetReportsTheWriteThatItCutsShort(t *testing.T) {
 		w := build(seed)
 		w.net.Mix(50)
 		reported := 0
-		private.Of(w.net).Partial = func(_, _ *simnet.Host, arrived, size int) {
+		w.net.Partial = func(_, _ *simnet.Host, arrived, size int) {
 			require.Equal(t, len(message), size)
 			reported = arrived
 			partial++

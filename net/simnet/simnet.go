@@ -66,7 +66,7 @@ type Net struct {
 	sent      func(from, to *Host)                     // nil unless sends are watched
 	delivered func(from, to *Host, sent clock.Instant) // likewise
 
-	netPrivate
+	WriteHooks
 	recorder *capture.Recorder // nil unless packets are captured
 
 	flights  map[uint64]flight // datagrams on their way, by the number that events carry

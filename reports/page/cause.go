@@ -4,14 +4,13 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
 // Cause returns a few sentences to stand beside the line to look at: the leads of a stall, or else the marked steps.
 func (v view) Cause() (sentences []string) {
-	if lead := strings.TrimSpace(private.Of(&v.F).Lead(v.F)); lead != "" {
+	if lead := strings.TrimSpace(v.F.Lead()); lead != "" {
 		return strings.Split(lead, "\n")
 	}
 	steps := reports.Story(v.F)

@@ -10,5 +10,5 @@
 // May import: history/outcome, history, wire and clock for values; reports and its actors, for the steps
 // of a finding and the figures of a campaign; gonum.org/v1/plot.
 //
-// Start reading at: timelineOf, then collect; for the others Graph.
+// Start reading at: TimelineOf, then collect; for the others Graph.
 package plots

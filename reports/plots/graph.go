@@ -18,8 +18,6 @@ type Graph struct {
 	Shades [][2]float64 // what is special along the x axis, from and to
 	Counts [][]int      // of a heat map: by the names along y, and then along x
 
-	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-	graphPrivate
 }
 
 // Axis is one, with its unit in the label.

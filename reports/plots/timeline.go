@@ -28,12 +28,12 @@ func Timeline(o *outcome.Outcome, f Format) ([]byte, error) {
 	if all := o.Findings(); len(all) > 0 {
 		finding.Finding = all[0]
 	}
-	return timelineOf(finding, f)
+	return TimelineOf(finding, f)
 }
 
-// timelineOf draws the time that leads to a finding: the faults by name, a row for each host, and the steps that violate
+// TimelineOf draws the time that leads to a finding: the faults by name, a row for each host, and the steps that violate
 // the rule, with the numbers that they have in the report. An outcome without a history gives empty axes.
-func timelineOf(finding reports.Finding, f Format) ([]byte, error) {
+func TimelineOf(finding reports.Finding, f Format) ([]byte, error) {
 	v := violationOf(finding)
 	c := collect(finding.Outcome, v)
 	strip, key := newFaultStrip(c.faults, c.axis), newLegend(c)

@@ -21,7 +21,7 @@ func TestTheTimelineShowsTheViolation(t *testing.T) {
 		Outcome: &outcome.Outcome{History: l, VirtualNS: int64(ms(90_000))},
 		Finding: outcome.Finding{Rule: "one-holder", Evidence: []uint64{l.Facts[0].Seq, l.Facts[2].Seq}},
 	}
-	svg, err := timelineOf(f, Inline)
+	svg, err := TimelineOf(f, Inline)
 	require.NoError(t, err)
 	for _, text := range []string{"violation (step 3)", "isolate client A", "3", "client B declares that it leads /e"} {
 		require.Contains(t, string(svg), ">"+text+"<")
@@ -67,7 +67,7 @@ func TestShortCallsAreShownFromTheirStart(t *testing.T) {
 		Outcome: &outcome.Outcome{History: &history.Log{Ops: []history.Op{op}}, VirtualNS: int64(ms(9000))},
 		Finding: outcome.Finding{Rule: "model-linearizable", Evidence: []uint64{1}},
 	}
-	svg, err := timelineOf(f, Inline)
+	svg, err := TimelineOf(f, Inline)
 	require.NoError(t, err)
 	require.Contains(t, string(svg), "Shown: 0.5395 to 0.5450 s")
 	require.Contains(t, string(svg), "(called at 0.54")

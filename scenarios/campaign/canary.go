@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
@@ -37,7 +36,7 @@ func (c *Canary) String() string {
 }
 
 // plantsLast is false in a hunt for a time, which leaves no time.
-func (h *hunt) plantsLast() bool { return private.Of(&h.Config).CanaryForPass && h.For == 0 }
+func (h *hunt) plantsLast() bool { return h.Config.CanaryForPass && h.For == 0 }
 
 func (h *hunt) plantLast() (err error) {
 	if h.plantsLast() && !h.stuck() && !slices.ContainsFunc(h.seen, h.unexpected) {

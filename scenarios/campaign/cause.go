@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
@@ -61,7 +60,7 @@ func (f *Found) confirmCause(r *lab.Runner) {
 		return
 	}
 	report := reports.Finding{Outcome: f.Outcome, Finding: f.Finding}
-	position := private.Of(&report).SuspectFault(report)
+	position := report.SuspectFault()
 	i := slices.IndexFunc(f.Outcome.History.Facts, func(x history.Fact) bool { return x.Seq == position && x.Fault != nil })
 	if i < 0 {
 		return

@@ -14,8 +14,14 @@ import (
 
 // Config says what to hunt.
 type Config struct {
-	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-	configPrivate
+	// CanaryForPass is for a caller that shows the canary only with a pass. A hunt of seeds then plants it last, if nothing has failed.
+	CanaryForPass bool
+	// ReportsOne is for a caller that reports the first bug of the programs, and only names the findings after it.
+	ReportsOne bool
+	// AfterSeeds, if set, is told when a hunt begins to examine an acceptance, or to check that its test can show a loss.
+	AfterSeeds func(step string)
+	// Finished, if set, gets a finding that is shrunk and confirmed while the search goes on. The listener gets it at the end.
+	Finished func(Found)
 
 	Scenarios []*scenarios.Scenario
 	From, To  uint64          // seeds, both included

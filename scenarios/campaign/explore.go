@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
@@ -52,7 +51,7 @@ func (h *hunt) withAimedDraws() (all []*scenarios.Scenario) {
 	for _, of := range h.profiles {
 		aimed := *of.Scenario
 		if of.Guests && !of.OfTest {
-			private.Of(&aimed).FirstPlan = func(seed uint64) *scenarios.Plan {
+			aimed.FirstPlan = func(seed uint64) *scenarios.Plan {
 				if p, err := h.seeds.firstPlan(of, scenarios.Seed{Root: seed}); err == nil {
 					return p
 				}
@@ -72,11 +71,11 @@ func (h *hunt) adapt(of trial.Profile, t search.Try) {
 		return
 	}
 	var seen patterns.Observation
-	if private.Of(s).OutlineOf(s, t.Plan).AtTriggers {
+	if scenarios.OutlineOf(s, t.Plan).AtTriggers {
 		root, _ := h.seeds.observe(trial.Trial{Of: of}, planner.RootOf(h.From, false)) // the try's run meets an error again
 		seen = root.Observation
 	}
-	private.Of(s).Aim(s, t.Plan, &seen)
+	s.Aim(t.Plan, &seen)
 }
 
 // noteSweep keeps the latest progress of each scenario's sweeps.

@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
@@ -52,13 +51,6 @@ type Found struct {
 	of    trial.Profile // see profile
 	clues *clues.Run    // of the run that showed it; may be nil
 
-	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-	saving
-}
-
-type saving = private.Field[saveOptions]
-
-type saveOptions struct {
 	// Test names the test of a framework, for the title of the report.
 	Test string
 	// LinksRun makes SaveAs leave out the history, the trace and the traffic, which the caller takes from another finding.
@@ -84,7 +76,7 @@ func (f *Found) profile() trial.Profile {
 
 // commands returns the value of Record.Commands.
 func (f *Found) commands() []outcome.Command {
-	return private.Of(f.Scenario).CommandsOf(f.Scenario, f.Outcome)
+	return scenarios.CommandsOf(f.Scenario, f.Outcome)
 }
 
 func (f *Found) rank() int { return rank(f.Finding, f.profile().Processes) }

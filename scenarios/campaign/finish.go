@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // A hunt can be ended at any moment, and a finding that was never replayed names no line. So a hunt that goes on after a finding
@@ -29,7 +28,7 @@ func (h *hunt) finishNew() error {
 		if err != nil {
 			return err
 		}
-		if show := private.Of(&h.Config).Finished; show != nil && h.finishing.Context().Err() == nil {
+		if show := h.Config.Finished; show != nil && h.finishing.Context().Err() == nil {
 			show(f)
 		}
 	}

@@ -84,6 +84,6 @@ type Classified struct {
 // Plans of one root share a start-up if they are given the same pool.
 func (r *Repro) Classify(ctx context.Context, pool *worker.Pool, accepted []string) (c Classified, err error) {
 	o := neighbors.Options{Accepted: accepted, When: neighbors.Always, Effort: neighbors.OfTest}
-	x, err := reproMethods{}.Check(ctx, r, pool, o)
+	x, err := r.Check(ctx, pool, o)
 	return x.Classified, err
 }

@@ -10,7 +10,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
@@ -214,7 +213,7 @@ func (h *hunt) see(seen Found) {
 		}
 		h.seen = slices.Delete(h.seen, i, i+1)
 	}
-	private.Of(&seen).Budget = h.budgetFor(seen)
+	seen.Budget = h.budgetFor(seen)
 	if seen.Plan == nil {
 		seen.Plan, _ = h.draw(seen.of, seen.Seed) // triage draws it again, and reports an error
 		seen.Original = seen.Plan

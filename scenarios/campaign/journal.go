@@ -17,7 +17,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/readset"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
@@ -55,13 +54,9 @@ type Journal struct {
 	pool   *worker.Pool
 	opened time.Time
 
-	journalPrivate
-}
-
-type journalPrivate = private.Field[struct {
 	// Stale, if set, says why the journal of the interrupted hunt was dropped.
 	Stale error
-}]
+}
 
 // entry is an answer, and a digest of what was asked: two hunts that write to one journal put its pages out of step.
 type entry struct {
@@ -88,9 +83,9 @@ func OpenJournal(out, build string, c Config, resume bool) (*Journal, error) {
 	j := &Journal{Every: 5 * time.Second, From: c.From, timed: timed, out: out, dir: filepath.Join(out, fmt.Sprintf("journal-%.6x", id.Sum(nil))), written: time.Now()}
 	j.inputs, j.pool, j.opened = readset.Local{}, c.Pool, time.Now()
 	if resume && j.unpack(0) != nil {
-		private.Of(j).Stale = j.loadInputs()
+		j.Stale = j.loadInputs()
 	}
-	if !resume || private.Of(j).Stale != nil {
+	if !resume || j.Stale != nil {
 		return j, j.Remove()
 	}
 	if text, _ := os.ReadFile(j.firstSeedFile()); timed {
@@ -205,7 +200,7 @@ func (j *Journal) write() error {
 	var packed bytes.Buffer
 	w, _ := gzip.NewWriterLevel(&packed, gzip.BestSpeed)     // which is a level
 	fmt.Fprintf(w, "[%s]", bytes.Join(j.fresh, []byte(","))) // Close has its error
-	if err := MakeOut(j.out); err != nil { // MkdirAll would make it without its mark
+	if err := MakeOut(j.out); err != nil {                   // MkdirAll would make it without its mark
 		return err
 	}
 	if err := errors.Join(w.Close(), os.MkdirAll(j.dir, 0o777), os.RemoveAll(j.page(j.pages+1))); err != nil {

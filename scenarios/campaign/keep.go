@@ -14,7 +14,7 @@ import (
 )
 
 // Measure adds the rate of its neighbors to a plan that still fails. It leaves out failures whose runs wait for a watchdog.
-func (reproMethods) Measure(ctx context.Context, r *Repro, pool *worker.Pool, o neighbors.Options) error {
+func (r *Repro) Measure(ctx context.Context, pool *worker.Pool, o neighbors.Options) error {
 	g := r.regression(ctx, pool, o)
 	if g.record == nil || g.edited || needsWatchdog(g.record.Finding) {
 		return nil
@@ -33,7 +33,7 @@ func (reproMethods) Measure(ctx context.Context, r *Repro, pool *worker.Pool, o 
 
 // Keep saves the plan under a name, or beside it if that is taken, and returns its file. It never replaces a file: one with the
 // same signature may be the regression test of another bug. If the plan is there already, it writes nothing.
-func (reproMethods) Keep(r *Repro, name string) (file string, isNew bool, err error) {
+func (r *Repro) Keep(name string) (file string, isNew bool, err error) {
 	file = name
 	for n := 2; exists(file); n++ {
 		old, err := LoadRepro(file)

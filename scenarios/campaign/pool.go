@@ -5,7 +5,6 @@ import (
 	"io"
 	"math"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
@@ -21,11 +20,11 @@ func runnerOf(ctx context.Context, pool *worker.Pool) *lab.Runner {
 	if pool == nil { // a caller needs none for work without runs, such as PlanOf without guests
 		return lab.New(nil).Runner(ctx)
 	}
-	return private.Of(pool).Lab.Runner(ctx)
+	return pool.Lab.Runner(ctx)
 }
 
 // readBy returns the real files that the runs so far have read.
-func readBy(pool *worker.Pool) []string { return private.Of(pool).Inputs() }
+func readBy(pool *worker.Pool) []string { return pool.Inputs() }
 
 // Replay runs a saved plan in a new process. Options says what to keep of the run; record is what the plan showed, or nil.
 //
@@ -36,7 +35,7 @@ func readBy(pool *worker.Pool) []string { return private.Of(pool).Inputs() }
 func Replay(ctx context.Context, pool *worker.Pool, p *scenarios.Plan, record *Record, options worker.Request) (Replayed, error) {
 	options.Fresh = true
 	g := newRegression(p, record, nil, neighbors.Options{When: neighbors.IfDrifted, Effort: neighbors.OfShortTest})
-	c, err := g.on(runnerOf(ctx, pool), private.Of(&options).Trial(options)).check()
+	c, err := g.on(runnerOf(ctx, pool), worker.TrialOf(options)).check()
 	return c.Replayed, err
 }
 
@@ -46,8 +45,8 @@ func (r *Repro) Replay(ctx context.Context, pool *worker.Pool, options worker.Re
 }
 
 // RunSeed makes the runs that a hunt makes for the seed of a request.
-func (configMethods) RunSeed(c *Config, s *scenarios.Scenario, q worker.Request) (seedRun, error) {
-	first := private.Of(&q).Trial(q)
+func (c *Config) RunSeed(s *scenarios.Scenario, q worker.Request) (seedRun, error) {
+	first := worker.TrialOf(q)
 	first.Of = trial.ProfileOf(s)
 	r, err := newSeeds(c, runnerOf(context.Background(), c.Pool)).run(job{first: first})
 	run := seedRun{Outcome: r.Outcome, Plan: r.Plan, Runs: 1 + r.Further, Nth: 1 + r.Further, Pattern: r.Pattern}
@@ -67,7 +66,7 @@ type Runner interface {
 type foreign struct{ Runner }
 
 func (f foreign) Carry(o lab.Order) (x trial.Result, err error) {
-	x.Answer, err = f.Ask(private.Of(&worker.Request{}).Request(o.Trial))
+	x.Answer, err = f.Ask(worker.RequestOf(o.Trial))
 	return x, err
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/verdict"
@@ -41,7 +40,7 @@ type checked struct {
 }
 
 // Check runs the plan, and if that passes its neighbors.
-func (reproMethods) Check(ctx context.Context, r *Repro, pool *worker.Pool, o neighbors.Options) (checked, error) {
+func (r *Repro) Check(ctx context.Context, pool *worker.Pool, o neighbors.Options) (checked, error) {
 	return r.regression(ctx, pool, o).check()
 }
 
@@ -62,7 +61,7 @@ func newRegression(p *scenarios.Plan, record *Record, stored *neighbors.Stored, 
 		asSaved.Scenario = stored.Original.Scenario
 	}
 	g := &regression{Options: o, plan: p, record: record, edited: record != nil && record.Edited(p) && record.Edited(&asSaved)}
-	g.strict = o.Scenario != nil && private.Of(o.Scenario).Settings.Strict != 0
+	g.strict = o.Scenario != nil && o.Scenario.Settings.Strict != 0
 	if !g.edited { // otherwise the rate and the original are those of another plan
 		g.stored = stored
 	}

@@ -125,7 +125,7 @@ func TestKeepReplacesNoFile(t *testing.T) {
 	measured := keptRepro(1)
 	measured.Neighbors.Rate = neighbors.Rate{Failed: 3, Runs: 20}
 	for i, r := range []*Repro{measured, keptRepro(2), keptRepro(1)} {
-		_, isNew, err := reproMethods{}.Keep(r, name)
+		_, isNew, err := r.Keep(name)
 		require.NoError(t, err)
 		require.Equal(t, i < 2, isNew)
 	}

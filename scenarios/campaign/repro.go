@@ -48,7 +48,6 @@ type Repro struct {
 	// Neighbors helps to find the failure again after the code has changed. Only a plan that was kept has it.
 	Neighbors *neighbors.Stored `json:"neighbors,omitempty"`
 
-	reproPrivate
 	beside *Record // what the directory of a finding says of its plan, if that is where the plan is
 }
 

@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/readset"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -248,7 +247,7 @@ func (f *Found) Told() Told {
 	return Told{
 		Scenario: f.Scenario.Name, Seed: f.Seed, Exact: of.Exact, Processes: of.Processes, Finding: f.Finding, Plan: compact(f.Plan.JSON()), Digest: f.Outcome.Digest,
 		Size: f.Plan.Size(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches,
-		Hardest: card.Hardest(f.Outcome.History, f.Outcome), Dir: f.Name(), Shrinking: f.Shrinking, Variant: private.Of(f).Variant,
+		Hardest: card.Hardest(f.Outcome.History, f.Outcome), Dir: f.Name(), Shrinking: f.Shrinking, Variant: f.Variant,
 	}
 }
 

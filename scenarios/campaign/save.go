@@ -16,7 +16,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/inputs"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -80,7 +79,7 @@ func (f *Found) Record() Record {
 	confirmed := *f
 	confirmed.confirmDefect() // a finding that was never replayed has no call sites
 	return Record{
-		Version: 1, Scenario: f.Scenario.Name, Program: private.Of(f).Test, Package: f.Package, Tags: f.Tags, Finding: confirmed.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
+		Version: 1, Scenario: f.Scenario.Name, Program: f.Test, Package: f.Package, Tags: f.Tags, Finding: confirmed.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
 		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
 		PlanSum: sumOf(f.Plan), ShrinkRuns: f.Runs, Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
 		OnlyWithFaults: f.OnlyWithFaults, Commands: f.commands(), Images: f.Scenario.System.Digests(), Arguments: f.Arguments,
@@ -99,7 +98,7 @@ func sumOf(p *scenarios.Plan) string {
 }
 
 // ID is a short hash of the finding's signature. Further findings of a hunt with that signature have other IDs.
-func (f *Found) ID() string { return variantID(f.Finding.Signature, private.Of(f).Variant) }
+func (f *Found) ID() string { return variantID(f.Finding.Signature, f.Variant) }
 
 func idOf(signature string) string {
 	h := fnv.New32a()
@@ -151,7 +150,7 @@ func (f *Found) SaveAs(out, name string) error {
 		}
 	}
 	o := *f.Outcome
-	if private.Of(f).LinksRun {
+	if f.LinksRun {
 		o.History, o.Records = nil, nil
 	}
 	return SaveOutcome(dir, &o)

@@ -16,7 +16,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
@@ -184,7 +183,7 @@ func (w *scriptedWorkers) answer(o lab.Order) (x trial.Result, err error) {
 	var p *scenarios.Plan
 	switch {
 	case o.Try != nil:
-		x.Outline = private.Of(w.truth).Outline(w.truth, *o.Try)
+		x.Outline = scenarios.Outline(w.truth, *o.Try)
 		if x.Outline.Exists {
 			p, err = o.Source.Draw(w.truth)
 			x.Drawn = p.Compact()

@@ -15,7 +15,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/search"
@@ -77,7 +76,7 @@ func (r reporter) scenario(name string) *scenarios.Scenario {
 	if r.until > 0 {
 		s.Faults.Until = r.until
 	}
-	private.Of(s).Properties = []properties.Property{{Kind: recorded.Eventually, Name: "reported", Check: func(t *properties.Tree) error {
+	s.Properties = []properties.Property{{Kind: recorded.Eventually, Name: "reported", Check: func(t *properties.Tree) error {
 		if r.leavesAfter == 0 && !t.Get("/member").Exists() || t.Get("/result").Data() != fmt.Sprint(lastReport) {
 			return errors.New("the member or its last report is missing")
 		}
@@ -134,7 +133,7 @@ func TestASeedHasTheSameRunsAndVerdictWhereverItRuns(t *testing.T) {
 
 	for seed, want := range whole {
 		c := &campaign.Config{Pool: one, KeepGoing: true}
-		run, err := private.Of(c).RunSeed(c, reporters[name].scenario(name), worker.Request{Scenario: name, Seed: scenarios.Seed{Root: seed}})
+		run, err := c.RunSeed(reporters[name].scenario(name), worker.Request{Scenario: name, Seed: scenarios.Seed{Root: seed}})
 		require.NoError(t, err)
 		assert.Equal(t, want.verdict, run.Outcome.Verdict, "seed %d alone", seed)
 		assert.Equal(t, want.further+1, run.Runs, "seed %d alone", seed)
@@ -177,7 +176,7 @@ func TestASeedThatHasFailedGetsItsOtherRunsIfTheHuntKeepsGoing(t *testing.T) {
 	pool, runs := newPool(t, 1), map[bool]int{}
 	for _, keepGoing := range []bool{false, true} {
 		c := &campaign.Config{Pool: pool, KeepGoing: keepGoing}
-		run, err := private.Of(c).RunSeed(c, reporters[name].scenario(name), worker.Request{Scenario: name, Seed: scenarios.Seed{Root: 6}})
+		run, err := c.RunSeed(reporters[name].scenario(name), worker.Request{Scenario: name, Seed: scenarios.Seed{Root: 6}})
 		require.NoError(t, err)
 		assert.Equal(t, "lost-last-writes", run.Pattern, "the first failure stands for the seed")
 		runs[keepGoing] = run.Runs

@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
@@ -85,7 +84,7 @@ func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, 
 		}
 		return p
 	}
-	searches := private.Of(s.found.Scenario).Within(s.found.Scenario, s.found.Original, s.keep)
+	searches := scenarios.LimitsOf(s.found.Scenario, s.found.Original, s.keep)
 	p, guesses := searches.Guess(p, s.cluesWithRequests(), s.signature, fails, runs)
 	if s.budget == nil {
 		return searches.Shrink(p, fails, runs-guesses, s.Quick)

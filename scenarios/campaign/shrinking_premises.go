@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
@@ -27,14 +26,14 @@ func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
 	}
 	out := s.originalRun()
 	finding, _ := out.Find(s.signature)
-	keep.Conditions = declared.HasProperty(out.Recipes, recorded.Eventually) || private.Of(scenario).HasConditions()
+	keep.Conditions = declared.HasProperty(out.Recipes, recorded.Eventually) || scenario.HasConditions()
 	keep.Clients = recorded.IsPropertyRule(finding.Rule) && finding.Rule != string(recorded.Always) // an idle one voids these
 	// A wrong barrier may not wait for a missing or late party, so no control run shows this.
 	if out.Recipes != nil && out.Recipes.Arrivals > 0 {
 		keep.Clients, keep.Duration = true, true
 	}
 	keep.Invariant = finding.Property != nil
-	return keep, private.Of(scenario).OfLiveness(scenario, s.found.Original, finding.Checker)
+	return keep, scenarios.OfLiveness(scenario, s.found.Original, finding.Checker)
 }
 
 // keepPremises returns a plan that passes the control. Search shrinks the original anew, under the premises that are then known.
@@ -61,7 +60,7 @@ func (s *shrinking) keepPremises(p *scenarios.Plan, fails func(*scenarios.Plan) 
 const retries = 30
 
 func (s *shrinking) restored(p *scenarios.Plan, keep clues.Premises) *scenarios.Plan {
-	return private.Of(s.found.Scenario).Within(s.found.Scenario, s.found.Original, keep).Restored(p)
+	return scenarios.LimitsOf(s.found.Scenario, s.found.Original, keep).Restored(p)
 }
 
 // neededPremises makes the control runs of the best plan.

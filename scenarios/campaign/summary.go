@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
@@ -95,8 +94,7 @@ type Summary struct {
 	blind      []string                  // the scenarios that cannot show a lost write
 	silenced   []reports.Warning         // accepted warnings of the whole hunt, which a merge must count again
 
-	//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-	summaryPrivate
+	Unproven Unproven `json:"-"`
 }
 
 // StopReason says why a hunt ended early.
@@ -225,7 +223,7 @@ func (s *Summary) judged(x Run) {
 // VerdictCard says under what each guarantee has held, and where it breaks.
 func (s *Summary) VerdictCard(found []Told) *card.Card {
 	c := &card.Card{Tally: s.Card.ByRule(), Accepted: map[string]int{}, Runs: s.Runs - s.Vacuous - s.Unknown, Findings: s.Findings}
-	private.Of(c).Seeds = s.FurtherRuns > 0
+	c.Seeds = s.FurtherRuns > 0
 	if s.Scope != nil {
 		c.Covers = s.Scope.Covers
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
@@ -71,7 +70,7 @@ func (h *hunt) triage(seen Found, adjust func(*Triager)) (f Found, err error) {
 		f.Outcome, f.Mismatches, f.OnlyWithFaults = seen.Outcome, f.Of, nil
 	}
 	f.Outcome = cmp.Or(f.Outcome, seen.Outcome) // there may have been no time for a replay
-	f.Seed, f.Variants, private.Of(&f).Budget = seen.Seed, seen.Variants, private.Of(&seen).Budget
+	f.Seed, f.Variants, f.Budget = seen.Seed, seen.Variants, seen.Budget
 	if len(h.otherAnomalies(seen)) > 0 {
 		f.noteSharedPlan()
 	}
@@ -82,7 +81,7 @@ func (h *hunt) triage(seen Found, adjust func(*Triager)) (f Found, err error) {
 // isOnlyNamed reports whether a finding of real processes will get no report, so that its replay would serve nobody.
 func (h *hunt) isOnlyNamed(seen Found) bool {
 	isReported := func(f Found) bool { return isOwnBug(f.Finding) && h.unexpected(f) && f.Reproduced > 0 }
-	return private.Of(&h.Config).ReportsOne && seen.of.Processes && seen.Finding.Defect == "" && slices.ContainsFunc(h.told, isReported)
+	return h.Config.ReportsOne && seen.of.Processes && seen.Finding.Defect == "" && slices.ContainsFunc(h.told, isReported)
 }
 
 // triager decides how many runs a finding is worth.
@@ -96,7 +95,7 @@ func (h *hunt) triager(seen Found) Triager {
 	}
 	t.allowForApache(seen)
 	t.first = seen.Outcome
-	t.clues, t.budget, t.keeps = seen.clues, private.Of(&seen).Budget, h.otherAnomalies(seen)
+	t.clues, t.budget, t.keeps = seen.clues, seen.Budget, h.otherAnomalies(seen)
 	switch {
 	case h.KeepGoing || !h.secondary(seen):
 	case t.budget != nil && (h.looksPast(seen.Finding) || len(h.siblings(seen)) > 0 || !t.budget.Allows(effort.Shrinking)):

@@ -5,15 +5,11 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 )
 
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type summaryPrivate = private.Field[unproven]
-
-// unproven is what a pass must not list as checked, because a violation of it was accepted or only warned of.
-type unproven struct {
+// Unproven is what a pass must not list as checked, because a violation of it was accepted or only warned of.
+type Unproven struct {
 	Checkers   []string
 	Properties []string // the signatures of their violations
 }
@@ -34,7 +30,7 @@ func (s *Summary) noteUnproven(x Run) {
 }
 
 // AddPlan takes in the run of a saved plan, which is no part of the hunt.
-func (unproven) AddPlan(s *Summary, o *outcome.Outcome) {
+func (s *Summary) AddPlan(o *outcome.Outcome) {
 	x := Run{Warnings: o.Warnings, Ledger: o.Ledger}
 	for _, f := range o.Findings() {
 		x.Seen = append(x.Seen, Sight{Checker: f.Checker, Rule: f.Rule, Signature: f.Signature})
@@ -49,13 +45,13 @@ func (unproven) AddPlan(s *Summary, o *outcome.Outcome) {
 }
 
 func (s *Summary) withdrawProperty(rule, signature string) {
-	if u := private.Of(s); recorded.IsPropertyRule(rule) && !slices.Contains(u.Properties, signature) {
+	if u := &s.Unproven; recorded.IsPropertyRule(rule) && !slices.Contains(u.Properties, signature) {
 		u.Properties = append(u.Properties, signature)
 	}
 }
 
 func (s *Summary) withdraw(names ...string) {
-	u := private.Of(s)
+	u := &s.Unproven
 	for _, name := range names {
 		if i, found := slices.BinarySearch(u.Checkers, name); !found {
 			u.Checkers = slices.Insert(u.Checkers, i, name)
@@ -65,6 +61,6 @@ func (s *Summary) withdraw(names ...string) {
 
 func (s *Summary) disclaimUnproven() {
 	if s.Scope != nil {
-		private.Of(s.Scope).Withdraw(s.Scope, private.Of(s).Checkers)
+		s.Scope.Withdraw(s.Unproven.Checkers)
 	}
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/reports"
 )
@@ -40,8 +39,8 @@ type place struct {
 func placeOf(f Found) (p place) {
 	const depth = 3
 	report := reports.Finding{Outcome: f.Outcome, Finding: f.Finding}
-	calls := private.Of(&report).OffendingCall(report)
-	if leads, _ := private.Of(&report).Leads(report); len(leads) > 0 {
+	calls := report.OffendingCall()
+	if leads, _ := report.Leads(); len(leads) > 0 {
 		p.sign, calls = leads[0].Sign, leads[0].Calls
 	}
 	var functions []string
@@ -53,7 +52,7 @@ func placeOf(f Found) (p place) {
 }
 
 // AreAlike reports whether two findings have one signature and one defect, and are not known to be different variants.
-func (saveOptions) AreAlike(a, b Found) bool {
+func AreAlike(a, b Found) bool {
 	if keyOf(a.Finding) != keyOf(b.Finding) {
 		return false
 	}
@@ -82,7 +81,7 @@ func (h *hunt) locate(f *Found) place {
 // They must then keep what tells it from the variants that are shown.
 func (h *hunt) shrinkSample(s sample, shown []traits) (Found, error) {
 	if h.ShrinkByCost {
-		private.Of(&s.Found).Budget = effort.After(1, effort.Of(s.Outcome))
+		s.Found.Budget = effort.After(1, effort.Of(s.Outcome))
 	}
 	return h.triage(s.Found, func(t *Triager) {
 		t.runner = h.variants.runner
@@ -126,7 +125,7 @@ func (h *hunt) variantsOf(first Found) (variants []Found, err error) {
 func (h *hunt) tell(f Found) error {
 	for _, earlier := range h.told {
 		if earlier.Finding.Signature == f.Finding.Signature {
-			private.Of(&f).Variant++
+			f.Variant++
 		}
 	}
 	f.Card = h.summary.cardTable(f.Told())

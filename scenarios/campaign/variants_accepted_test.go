@@ -6,7 +6,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -16,7 +15,7 @@ func TestAHuntSaysWhichAcceptanceItExamines(t *testing.T) {
 	}
 	var steps []string
 	c := Config{Accept: []string{"seen-once", "seen-twice"}}
-	private.Of(&c).AfterSeeds = func(step string) { steps = append(steps, step) }
+	c.AfterSeeds = func(step string) { steps = append(steps, step) }
 	h := &hunt{Config: c, summary: newSummary(c.Accept)}
 	h.accepted = map[string][]Found{"seen-once": {sample("a")}, "seen-twice": {sample("a"), sample("b")}}
 

@@ -5,7 +5,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
@@ -52,7 +51,7 @@ type suspect struct {
 
 func traitsOf(out *outcome.Outcome, f outcome.Finding) (t traits) {
 	report := reports.Finding{Outcome: out, Finding: f}
-	t.suspect.sign, t.suspect.request = private.Of(&report).SuspectRequest(report)
+	t.suspect.sign, t.suspect.request = report.SuspectRequest()
 	t.place = placeOf(Found{Outcome: out, Finding: f})
 	if t.suspect.sign != 0 && f.Property != nil {
 		t.state = f.Property.Message

@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -65,7 +64,7 @@ func (s *Summary) warn(scenario string, w history.Warning) {
 // strictOnes names the scenarios that fail on the warnings of a level.
 func (c *Config) strictOnes(level warnings.Level) (names []string) {
 	for _, s := range c.Scenarios {
-		if private.Of(s).Settings.Strict >= level {
+		if s.Settings.Strict >= level {
 			names = append(names, s.Name)
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -23,13 +22,6 @@ type Card struct {
 	Runs     int // that say something
 	Findings int
 
-	cardPrivate
-}
-
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type cardPrivate = private.Field[counting]
-
-type counting struct {
 	Seeds bool // Runs counts seeds, of which some had several runs
 }
 
@@ -288,7 +280,7 @@ func (c *Card) Bound() string {
 		reach += ", and only if it shows as " + c.Covers
 	}
 	unit := "run"
-	if private.Of(c).Seeds {
+	if c.Seeds {
 		unit = "seed"
 	}
 	switch {

@@ -2,7 +2,6 @@ package search
 
 import (
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
@@ -79,7 +78,7 @@ func (c *corpus) make(d deck, way string, s *scenarios.Scenario, key rng.Key) (t
 			return t, false
 		}
 		t.Plan.Seed = by(way, t.Plan.Seed)
-		private.Of(s).Restrict(s, t.Plan)
+		s.Restrict(t.Plan)
 		return t, t.Plan.Validate() == nil
 	}
 	var parent *scenarios.Plan
@@ -105,7 +104,7 @@ func (c *corpus) make(d deck, way string, s *scenarios.Scenario, key rng.Key) (t
 		t.Plan = change(parent, other, at, key)
 	}
 	t.Plan.Seed = by(way, t.Plan.Seed)
-	private.Of(s).Restrict(s, t.Plan)
+	s.Restrict(t.Plan)
 	return t, t.Plan.Validate() == nil && s.Admit(t.Plan) == nil
 }
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
@@ -30,7 +29,7 @@ func (d deck) anew(way string) func(s *scenarios.Scenario, seed uint64) *scenari
 	}
 	return func(s *scenarios.Scenario, seed uint64) *scenarios.Plan {
 		p := draw(s, seed)
-		private.Of(s).Restrict(s, p)
+		s.Restrict(p)
 		return p
 	}
 }

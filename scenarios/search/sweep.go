@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -100,7 +99,7 @@ func (p sweepPoint) crash(s *scenarios.Scenario, image int, key rng.Key) fault.C
 func (p sweepPoint) allowedIn(t Try) bool {
 	c, plan := p.crash(t.Scenario, 0, rng.New(0)), *t.Plan
 	plan.Faults = []fault.Clause{c}
-	private.Of(t.Scenario).Restrict(t.Scenario, &plan)
+	t.Scenario.Restrict(&plan)
 	return slices.Contains(plan.Faults, c)
 }
 

@@ -12,26 +12,15 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 )
 
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type filePrivate = private.Field[fileSource]
-
-// fileSource has what the command needs to read a file.
-type fileSource struct {
-	Text []byte // the JSON that was read
-
-	killsClients bool // the file or its reader asks for that
-}
-
 // ReadBeside returns the scenario in which clients run beside the servers of the named file, and beside ZooKeeper. Clients is
 // the JSON of a scenario file. Its name counts, and its lists follow those of the file. Its commands start in the current directory.
-func (fileSource) ReadBeside(name string, clients []byte, r settings.Request) (*scenarios.Scenario, *File, error) {
+func ReadBeside(name string, clients []byte, r settings.Request) (*scenarios.Scenario, *File, error) {
 	file, err := memlimit.ReadFile(name)
 	if err != nil {
 		return nil, nil, err

@@ -4,7 +4,6 @@ import (
 	"errors"
 
 	"github.com/zoobreak/zoobreak/internal/histories/properties/external"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -19,6 +18,6 @@ func (f *File) addChecker(s *scenarios.Scenario, dir string) error {
 	case len(f.Checker) == 0:
 		return errors.New("it is empty; it must be a command")
 	}
-	private.Of(s).Sources = append(private.Of(s).Sources, external.New(f.Checker, dir))
+	s.Sources = append(s.Sources, external.New(f.Checker, dir))
 	return nil
 }

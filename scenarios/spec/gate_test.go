@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
 	"github.com/zoobreak/zoobreak/scenarios/search"
@@ -88,7 +87,7 @@ func TestEveryStrategyObeysTheUser(outer *testing.T) {
 				require.False(t, slices.Contains(spared, "app") && len(clients) > 0, c)
 			}
 			again := *p
-			private.Of(s).Restrict(s, &again)
+			s.Restrict(&again)
 			require.Equal(t, p.Faults, again.Faults)
 		}
 	})

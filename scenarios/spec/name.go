@@ -52,7 +52,7 @@ func nameOfComposeFile(file string) defaultName {
 
 // DeclaredName returns the name of a file's scenario, or "" if it cannot be read. It does not build the scenario, whose programs
 // may not be installed.
-func (fileSource) DeclaredName(file string) string {
+func DeclaredName(file string) string {
 	var header struct{ Name string }
 	text, err := memlimit.ReadFile(file)
 	switch {

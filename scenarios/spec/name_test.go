@@ -33,7 +33,7 @@ func TestAPlanWithTheSharedNameRunsOnlyWithAFileThatHadIt(t *testing.T) {
 		require.NoError(t, os.WriteFile(file, []byte(c.header+"roles: [{name: a, command: sleep 1}]\n"), 0o666))
 		s, _, err := ReadFile(file)
 		require.NoError(t, err)
-		assert.Equal(t, s.Name, fileSource{}.DeclaredName(file))
+		assert.Equal(t, s.Name, DeclaredName(file))
 		p := s.Draw(1)
 		p.Scenario = "programs"
 		assert.Equal(t, c.hadIt, s.Admit(p) == nil, c)

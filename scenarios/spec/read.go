@@ -16,7 +16,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -123,18 +122,18 @@ func read(text []byte, dir string, byDefault defaultName, added additions) (*sce
 	}
 	f.keepImages(only)
 	f.reshape(asked.Settings)
-	private.Of(f).Text = text
+	f.Text = text
 	if path, err := f.flaw(base); err != nil {
 		return nil, nil, jsonplace.At(text, path, err)
 	}
 	s := f.scenario(base)
 	if f.Name == byDefault.name {
-		private.Of(s).FormerName = byDefault.former
+		s.FormerName = byDefault.former
 	}
 	expected := strings.Fields(strings.ReplaceAll(f.Expects, ",", " "))
-	private.Of(s).Expected = func(found outcome.Finding) bool { return slices.Contains(expected, found.Rule) }
+	s.Expected = func(found outcome.Finding) bool { return slices.Contains(expected, found.Rule) }
 	if len(f.Roles) > 0 { // only a file that states it is limited by it
-		private.Of(s).Until = only.Faults.Until
+		s.Until = only.Faults.Until
 	}
 	if err := drawable(s); err != nil {
 		return nil, nil, jsonplace.At(text, "", err)
@@ -146,7 +145,7 @@ func read(text []byte, dir string, byDefault defaultName, added additions) (*sce
 	if len(f.Roles) > 0 {
 		s.System.Warnings, s.System.Written = f.warnings, writtenValues(text)
 	}
-	if err := private.Of(s).Apply(s, asked); err != nil {
+	if err := scenarios.Apply(s, asked); err != nil {
 		return nil, nil, err
 	}
 	if err := f.addChecker(s, dir); err != nil {
@@ -171,7 +170,7 @@ func decode(text []byte, dir string, added additions) (*File, error) {
 		return nil, jsonplace.At(text, path, err)
 	}
 	wanted, _ := added.request.With(settings.Everything).Resolve(settings.Settings{With: f.With}) // resolve reports the error
-	private.Of(f).killsClients = wanted.Has(settings.Kills)
+	f.killsClients = wanted.Has(settings.Kills)
 	return f, f.addGoClients(added.goClients)
 }
 

@@ -16,7 +16,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/registers"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -263,7 +262,7 @@ func (f *File) world(dir string) *scenarios.Scenario {
 		s.Checkers = append(s.Checkers, runchecks.Recovers())
 	}
 	s.GuestChecks.Writes = f.writes()
-	private.Of(s).Begin(s, f.typedSettings(s))
+	scenarios.Begin(s, f.typedSettings(s))
 	return s
 }
 

@@ -11,7 +11,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -23,20 +22,20 @@ type additions struct {
 }
 
 // ReadFileWith is ReadFile with the settings of a command.
-func (fileSource) ReadFileWith(name string, r settings.Request) (*scenarios.Scenario, *File, error) {
+func ReadFileWith(name string, r settings.Request) (*scenarios.Scenario, *File, error) {
 	return readFile(name, additions{request: r})
 }
 
 // ReadWith is Read with the settings of a command.
-func (fileSource) ReadWith(text []byte, r settings.Request) (*scenarios.Scenario, *File, error) {
+func ReadWith(text []byte, r settings.Request) (*scenarios.Scenario, *File, error) {
 	return read(text, ".", defaultName{name: unnamed}, additions{request: r})
 }
 
 // JSON returns the whole file, with the settings that are no fields of it.
-func (source fileSource) JSON(f *File) ([]byte, error) {
+func (f *File) JSON() ([]byte, error) {
 	var keys map[string]json.RawMessage
 	text, err := json.Marshal(f)
-	if err := cmp.Or(err, jsonplace.Decode(source.Text, &keys)); err != nil {
+	if err := cmp.Or(err, jsonplace.Decode(f.Text, &keys)); err != nil {
 		return nil, err
 	}
 	for _, r := range untypedRows() {
@@ -110,7 +109,7 @@ func entriesIn(file []byte) (all []settings.Entry, err error) {
 
 // typedSettings returns those that are fields of the file, without the modes that cannot reach the clients of its scenario.
 func (f *File) typedSettings(s *scenarios.Scenario) settings.Settings {
-	x := private.Of(s).Asked(s)
+	x := scenarios.Asked(s)
 	x.Duration, x.Settle, x.Session = span(f.Duration), span(f.Settle), span(f.Session)
 	x.Ensemble, x.LongestOutage = cmp.Or(f.Servers, int(f.ZooKeeper)), span(f.Faults.LongestOutage)
 	if len(f.Roles) > 0 {
@@ -128,7 +127,7 @@ func (f *File) resolve(text []byte, base *scenarios.Scenario, r settings.Request
 	if err != nil {
 		return x, err
 	}
-	facts := private.Of(base).Facts(base) | settings.OwnTest | settings.Buildable | settings.Programs.If(len(f.Roles) > 0)
+	facts := scenarios.Facts(base) | settings.OwnTest | settings.Buildable | settings.Programs.If(len(f.Roles) > 0)
 	r.Expects = f.Expects != ""
 	x, err = r.With(facts, entries...).Resolve(f.typedSettings(base))
 	if wrong := new(settings.Error); errors.As(err, &wrong) && wrong.Source == settings.File {

@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
@@ -42,7 +41,7 @@ func TestGuessesAimAtTheReplyThatAServerLostByChance(t *testing.T) {
 			run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: at, End: at + sec, Servers: []int{server}})
 		}
 		stalls := func(q *scenarios.Plan) bool { return q.AimsAtZooKeeper && fmt.Sprint(q.Faults) == wanted }
-		small, _ := private.Of(s).Within(s, p, clues.Premises{}).Guess(p, run, "stall", stalls, 10)
+		small, _ := scenarios.LimitsOf(s, p, clues.Premises{}).Guess(p, run, "stall", stalls, 10)
 		require.Equal(t, allowed, stalls(small), faults)
 	}
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
@@ -33,13 +32,13 @@ faults: {kinds: [slowlink, kill, pause], spare: [store]}
 			r := rand.New(rand.NewPCG(seed, 2))
 			return func(c *scenarios.Plan) bool {
 				allowed := *c
-				if private.Of(s).Restrict(s, &allowed); !slices.Equal(allowed.Faults, c.Faults) {
+				if s.Restrict(&allowed); !slices.Equal(allowed.Faults, c.Faults) {
 					*forbidden++
 				}
 				return len(c.Faults) >= min(2, len(p.Faults)) && r.IntN(3) == 0
 			}
 		}
-		private.Of(s).Within(s, p, clues.Premises{}).Shrink(p, counting(&withLimits), 300, false)
+		scenarios.LimitsOf(s, p, clues.Premises{}).Shrink(p, counting(&withLimits), 300, false)
 		scenarios.Shrink(p, counting(&without), 300)
 	}
 	require.Zero(t, withLimits)

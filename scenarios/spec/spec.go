@@ -39,7 +39,9 @@ type File struct {
 	system // programs that run as real processes, in place of Like
 
 	warnings []error
-	filePrivate
+	Text     []byte `json:"-"` // the JSON that was read
+
+	killsClients bool // the file or its reader asks for that
 }
 
 // Menu says what may go wrong.

@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/defaults"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -186,7 +185,7 @@ func (f *File) aimFlaw() (path string, err error) {
 // server is spared, or the clients share a volume and the file has no servers of its own.
 func (f *File) missesClients() bool {
 	isCrash := func(k fault.Kind) bool { return k == fault.Kill || k == fault.Restart || k == fault.PowerLoss }
-	if len(f.Roles) == 0 || !slices.ContainsFunc(f.Faults.Kinds, isCrash) || private.Of(f).killsClients {
+	if len(f.Roles) == 0 || !slices.ContainsFunc(f.Faults.Kinds, isCrash) || f.killsClients {
 		return false
 	}
 	exposed := slices.ContainsFunc(f.deployment("").Roles, func(r deploy.Role) bool { return r.Server && !r.Spared })

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
@@ -21,7 +20,7 @@ func trainingDigest(s *scenarios.Scenario) string {
 	h := sha256.New()
 	for i := range 200 {
 		s.Name = fmt.Sprint("system-", i)
-		h.Write(private.Of(s).TrainingPlan(s, 6+i%2).Compact())
+		h.Write(s.TrainingPlan(6 + i%2).Compact())
 	}
 	return fmt.Sprintf("%.4x", h.Sum(nil))
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/engine"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim"
@@ -96,7 +95,7 @@ func (f *File) ensembleSize() int {
 // limitSessions makes the file's limits hold in its saved plans too. Drawing a plan has already refused invalid ones.
 func (f *File) limitSessions(s *scenarios.Scenario) {
 	if k := f.Fixed.Knobs; k.MaxSessionStep == 0 {
-		_ = private.Of(s).LimitSessions(s, span(k.MinSession), span(k.MaxSession)) // without ZooKeeper, each run warns of the knob
+		_ = scenarios.LimitSessions(s, span(k.MinSession), span(k.MaxSession)) // without ZooKeeper, each run warns of the knob
 	}
 }
 

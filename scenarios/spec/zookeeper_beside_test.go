@@ -11,7 +11,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
@@ -93,7 +92,7 @@ func TestAPropertyKnowsWhichServerOwnsANode(t *testing.T) {
 	}
 	require.NoError(t, s.StartFrom(nodes))
 	owners := map[string]string{}
-	private.Of(s).Properties = []properties.Property{{Kind: recorded.Always, Name: "owners", Check: func(t *properties.Tree) error {
+	s.Properties = []properties.Property{{Kind: recorded.Always, Name: "owners", Check: func(t *properties.Tree) error {
 		for _, n := range t.Changes("/imported/*") {
 			role, instance := t.Process(t.Author())
 			owners[n.Name()] = fmt.Sprint(role, " ", instance, " ", n.Owner())

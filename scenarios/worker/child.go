@@ -19,7 +19,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/traceback"
@@ -73,7 +72,7 @@ func (p *Pool) start(cmd *exec.Cmd) (*child, error) {
 
 // environment returns that of a worker. The last entry of a variable wins: the user's on the collector, the command's on everything.
 func (p *Pool) environment(ofCommand []string) []string {
-	inherited := private.Of(p).Environment
+	inherited := p.Environment
 	if inherited == nil {
 		inherited = os.Environ()
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
 )
 
@@ -73,9 +72,9 @@ func (p *Pool) take(o lab.Order) (c *child, giveBack func(*child)) {
 
 // Adopt replaces an unused worker of p with that of a pool of one, which keeps its snapshots and its pending audits.
 // The workers of both must have the same command, and no run may be under way.
-func (*poolParts) Adopt(p, single *Pool) {
+func (p *Pool) Adopt(single *Pool) {
 	p.idle.all[0], single.idle.all[0] = single.idle.all[0], nil
-	private.Of(p).Lab.Adopt(private.Of(single).Lab)
+	p.Lab.Adopt(single.Lab)
 	if c := p.idle.all[0]; c != nil {
 		c.unwatch()
 		p.watch(c)

@@ -9,8 +9,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/readset"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
-	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
 )
 
 // pathSet has paths of real files and directories.
@@ -21,7 +19,7 @@ func (s pathSet) addInputs(log *history.Log) (added []string) {
 	if log == nil {
 		return nil
 	}
-	paths := slices.DeleteFunc(slices.Clone(private.Of(log).LookedAt), readset.IsByproduct) // a walk of the project sees those too
+	paths := slices.DeleteFunc(slices.Clone(log.LookedAt), readset.IsByproduct) // a walk of the project sees those too
 	for _, in := range log.Inputs {
 		paths = append(paths, in.Path)
 	}
@@ -47,20 +45,13 @@ func itselfOrParent(path string) string {
 	return path
 }
 
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type poolPrivate = private.Field[poolParts]
-
-// poolParts has the runner of a pool, and the inputs of all its workers.
-type poolParts struct {
-	Lab *lab.Lab
-	// Environment, if set, is what workers inherit in place of the current one.
-	Environment []string
-
+// inputs has the real files that the workers of a pool have read.
+type inputs struct {
 	mu    sync.Mutex
 	paths pathSet
 }
 
-func (p *poolParts) add(paths []string) {
+func (p *inputs) add(paths []string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.paths == nil {
@@ -72,7 +63,7 @@ func (p *poolParts) add(paths []string) {
 }
 
 // Inputs returns the real files and directories that real processes have read in the runs so far, sorted.
-func (p *poolParts) Inputs() []string {
+func (p *inputs) Inputs() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return slices.Sorted(maps.Keys(p.paths))

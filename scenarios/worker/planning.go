@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
@@ -14,7 +13,7 @@ import (
 
 // drawn answers a request that has a try to draw.
 func (q controlRequest) drawn(s *scenarios.Scenario) answer {
-	outline := private.Of(s).Outline(s, *q.Planned.Draw)
+	outline := scenarios.Outline(s, *q.Planned.Draw)
 	if !outline.Exists {
 		return answer{}
 	}
@@ -52,7 +51,7 @@ func (r *servedRun) addFurtherPlans(a *Answer) {
 
 // planLike returns the plan of a try with the bugs and the schedule of this run, or nil.
 func (r *servedRun) planLike(t planner.Try) json.RawMessage {
-	p, _ := private.Of(r.scenario).PlanOf(r.scenario, t, nil, nil) // without a plan, there is nothing to offer
+	p, _ := scenarios.PlanOf(r.scenario, t, nil, nil) // without a plan, there is nothing to offer
 	if p == nil {
 		return nil
 	}

@@ -11,7 +11,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
@@ -58,13 +57,16 @@ type Pool struct {
 	aborted bool
 	starts  Starts
 
-	poolPrivate
+	Lab *lab.Lab // the runner of its trials
+	// Environment, if set, is what workers inherit in place of the current one.
+	Environment []string
+	inputs
 }
 
 // NewPool makes a pool. Command makes the command line of a worker.
 func NewPool(n int, command func() *exec.Cmd) *Pool {
 	p := &Pool{Patience: patience, command: command, way: ordinaryWay(), idle: newIdleWorkers(n), busy: map[*child]bool{}}
-	p.Notices, private.Of(p).Lab = os.Stderr, lab.New(carrier{p})
+	p.Notices, p.Lab = os.Stderr, lab.New(carrier{p})
 	p.interrupted, p.interrupt = context.WithCancel(context.Background())
 	return p
 }
@@ -114,7 +116,7 @@ func (p carrier) Carry(o lab.Order) (x trial.Result, err error) {
 	p.set(c, false)
 	c.hasSnapshots, c.startups = c.hasSnapshots || a.Snapshot != tape.Use{}, a.Startups
 	p.countSnapshot(a.Snapshot)
-	private.Of(p.Pool).add(a.Inputs)
+	p.Pool.add(a.Inputs)
 	if err != nil {
 		c.end()
 		giveBack(nil)

@@ -1,7 +1,6 @@
 package worker
 
 import (
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
@@ -25,12 +24,6 @@ type planned struct {
 	Timetable bool         `json:"timetable,omitempty"`
 }
 
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type requestPrivate = private.Field[conversions]
-
-// conversions are between requests and trials. Neither loses anything that a caller can set.
-type conversions struct{}
-
 func (q *Request) switches() map[trial.Evidence]*bool {
 	return map[trial.Evidence]*bool{
 		trial.History: &q.History, trial.HistoryOfFailure: &q.HistoryOfFailure, trial.Trace: &q.Trace, trial.Output: &q.Output,
@@ -39,8 +32,8 @@ func (q *Request) switches() map[trial.Evidence]*bool {
 	}
 }
 
-// Trial returns the trial of a request.
-func (conversions) Trial(q Request) trial.Trial {
+// TrialOf returns the trial of a request.
+func TrialOf(q Request) trial.Trial {
 	t := trial.Trial{Purpose: trial.Direct, Fresh: q.Fresh, Until: q.Until, Shared: q.Shared, Look: q.Look, Saved: q.Saved}
 	t.Of.Name, t.Source = q.Scenario, trial.Source{Plan: q.Plan, Seed: q.Seed, Bugs: q.Bugs, Schedule: q.Schedule}
 	for kind, wanted := range q.switches() {
@@ -49,8 +42,8 @@ func (conversions) Trial(q Request) trial.Trial {
 	return t
 }
 
-// Request returns the request of a trial.
-func (conversions) Request(t trial.Trial) Request {
+// RequestOf returns the request of a trial.
+func RequestOf(t trial.Trial) Request {
 	q := Request{Scenario: t.Of.Name, Plan: t.Plan, Seed: t.Seed, Bugs: t.Bugs, Schedule: t.Schedule}
 	q.Fresh, q.Until, q.Shared, q.Look, q.Saved = t.Fresh, t.Until, t.Shared, t.Look, t.Saved
 	for kind, wanted := range q.switches() {
@@ -60,7 +53,7 @@ func (conversions) Request(t trial.Trial) Request {
 }
 
 func (p *Pool) requestOf(o lab.Order) controlRequest {
-	q := controlRequest{Request: conversions{}.Request(o.Trial), Control: o.Mode, Snapshots: !o.Fresh}
+	q := controlRequest{Request: RequestOf(o.Trial), Control: o.Mode, Snapshots: !o.Fresh}
 	q.Loops, q.CPULimit = o.Loops, p.CPULimit
 	q.Planned = planned{Draw: o.Try, Clues: o.Keep.Has(trial.Clues), Timetable: o.Keep.Has(trial.Timetable)}
 	switch {

@@ -5,7 +5,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
@@ -28,13 +27,13 @@ var (
 	ErrInterrupted = trial.ErrInterrupted
 )
 
-func (p *Pool) runner() *lab.Runner { return private.Of(p).Lab.Runner(context.Background()) }
+func (p *Pool) runner() *lab.Runner { return p.Lab.Runner(context.Background()) }
 
 // Run runs a request on a free worker. A worker that crashes or hangs gives an outcome
 // that says so: that is a finding about the guest, or about us. An error means that the
 // request is refused, or that no worker can be started.
 func (p *Pool) Run(q Request) (*outcome.Outcome, error) {
-	return p.runner().Outcome(conversions{}.Trial(q))
+	return p.runner().Outcome(TrialOf(q))
 }
 
 // RunFresh runs a request in a process that has run nothing before.
@@ -45,14 +44,14 @@ func (p *Pool) RunFresh(q Request) (*outcome.Outcome, error) {
 
 // Ask is Run with the whole answer.
 func (p *Pool) Ask(q Request) (Answer, error) {
-	x, err := p.runner().Run(conversions{}.Trial(q))
+	x, err := p.runner().Run(TrialOf(q))
 	return x.Answer, err
 }
 
 // Audit repeats a request in a new process and returns that answer. If it differs from reused, which a reused
 // worker gave, every later run of the scenario gets its own process.
 func (p *Pool) Audit(q Request, reused *outcome.Outcome) (Answer, error) {
-	x, err := p.runner().Audit(conversions{}.Trial(q), reused)
+	x, err := p.runner().Audit(TrialOf(q), reused)
 	return x.Answer, err
 }
 
@@ -61,18 +60,18 @@ func (p *Pool) Audit(q Request, reused *outcome.Outcome) (Answer, error) {
 func (p *Pool) FinishAudits() (hidden int, _ error) { return p.runner().FinishAudits() }
 
 // Isolation returns nil as long as workers are reused for the scenario.
-func (p *Pool) Isolation(scenario string) *Isolation { return private.Of(p).Lab.Isolation(scenario) }
+func (p *Pool) Isolation(scenario string) *Isolation { return p.Lab.Isolation(scenario) }
 
 // CheckSetup returns a *history.SetupError if the outcome of a request shows a mistake in how a program is run. If a
 // fault can explain it too, a run without the faults decides.
 func (p *Pool) CheckSetup(q Request, o *outcome.Outcome) error {
-	return p.runner().CheckSetup(conversions{}.Trial(q), o)
+	return p.runner().CheckSetup(TrialOf(q), o)
 }
 
 // TryToLoseData runs a plan of a ready workload, and then erases its servers. It returns the warnings about a test that
 // does not notice.
 func (p *Pool) TryToLoseData(q Request) ([]history.Warning, error) {
-	return p.runner().TryToLoseData(conversions{}.Trial(q))
+	return p.runner().TryToLoseData(TrialOf(q))
 }
 
 // Agree reports whether two runs of one request have the same findings and, if both are deterministic, the same digest.

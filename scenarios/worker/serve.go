@@ -13,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
 	"github.com/zoobreak/zoobreak/internal/host/trap/affinity"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/sim/divergence"
@@ -22,8 +21,6 @@ import (
 
 // Request asks a worker for one run.
 type Request struct {
-	requestPrivate
-
 	Scenario string          `json:"scenario"`
 	Seed     scenarios.Seed  `json:"seed,omitzero"` // draws the plan, unless Plan is given
 	Plan     json.RawMessage `json:"plan,omitempty"`
@@ -103,7 +100,7 @@ func (m Monitor) judge(out *outcome.Outcome, log *history.Log) {
 // placeAssertions pairs the failed assertions of a Go test with the facts that have their processes and times. F has the whole
 // log of the test, and stands for the first. A fact gets the text of its assertion, so that a saved history is judged alike.
 func placeAssertions(f *outcome.Finding, log *history.Log) {
-	each, n := private.Of(f).Repeats, 0
+	each, n := f.Repeats, 0
 	for i := range log.Facts {
 		fact := &log.Facts[i]
 		if fact.Kind != history.TestFailed {
@@ -121,7 +118,7 @@ func placeAssertions(f *outcome.Finding, log *history.Log) {
 		n++
 	}
 	if len(each) > 0 && each[0].Rule == "" {
-		private.Of(f).Repeats = each[1:]
+		f.Repeats = each[1:]
 	}
 }
 

@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
@@ -77,18 +76,18 @@ func (r *servedRun) options() scenarios.Options {
 		Checked:      func() { r.cost.Checks = r.judging.lap() },
 		Second:       r.keepEvidence,
 	}
-	private.Of(&o.Guest).CallSites = q.CallSites
-	private.Of(&o).Monitor = r.monitor.judge
-	if failures := private.Of(r.scenario).GoFailures; failures != nil {
-		private.Of(&o).Monitor = func(out *outcome.Outcome, log *history.Log) {
+	o.Guest.CallSites = q.CallSites
+	o.Monitor = r.monitor.judge
+	if failures := r.scenario.GoFailures; failures != nil {
+		o.Monitor = func(out *outcome.Outcome, log *history.Log) {
 			Monitor(func() *outcome.Finding { return failures(log) }).judge(out, log)
 		}
 	}
-	private.Of(&o).KeepRunning = q.Control == trial.KeepRunning
+	o.KeepRunning = q.Control == trial.KeepRunning
 	o.Debugging.Sites = q.ProcessSites
 	if r.scenario.HasGuests() {
-		private.Of(&o).Report = func(seen patterns.Observation) { r.observed = seen }
-		private.Of(&o).Fully = q.Planned.Purpose == planner.Observe
+		o.Report = func(seen patterns.Observation) { r.observed = seen }
+		o.Fully = q.Planned.Purpose == planner.Observe
 	}
 	if q.Output {
 		o.Debugging.Print = func(l history.OutputLine) { r.answers.Encode(answer{Printed: &l}) }
@@ -106,7 +105,7 @@ func (r *servedRun) keepEvidence(_ *scenarios.Scenario, _ *scenarios.Plan, log *
 
 func (r *servedRun) answer(out *outcome.Outcome) answer {
 	q := r.request
-	out.Settings = private.Of(r.scenario).StoredSettings()
+	out.Settings = r.scenario.StoredSettings()
 	a := answer{Inputs: r.kept.inputs.addInputs(r.evidence)}
 	a.Answer = Answer{Outcome: out, Hardest: card.Hardest(r.evidence, out), Asked: slices.Sorted(maps.Keys(r.asked))}
 	a.Snapshot, a.Startups = r.kept.snapshots.TakeUse(), r.kept.snapshots.Startups()
@@ -131,7 +130,7 @@ func (r *servedRun) answer(out *outcome.Outcome) answer {
 	}
 	if q.Planned.Purpose != "" {
 		a.Observed = r.observed
-		a.Unshared = private.Of(r.scenario).WhyUnshared(r.scenario, r.plan)
+		a.Unshared = scenarios.WhyUnshared(r.scenario, r.plan)
 	} else {
 		r.addFurtherPlans(&a.Answer)
 	}

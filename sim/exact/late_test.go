@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/zootest"
 )
@@ -38,7 +37,7 @@ func TestALateGoroutineLosesARace(t *testing.T) {
 	failures := func(room int, threads bool) (failed, delays int) {
 		var lost atomic.Int64
 		s := notifier(room, &lost).Scenario().WithoutFaults()
-		private.Of(s).Settings.AddIf(threads, settings.Threads)
+		s.Settings.AddIf(threads, settings.Threads)
 		for seed := uint64(1); seed <= 10; seed++ {
 			out := run(t, s, s.Draw(seed))
 			require.Equal(t, out.Digest, run(t, s, s.Draw(seed)).Digest, seed)

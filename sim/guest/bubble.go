@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
@@ -43,18 +42,10 @@ type Bubble struct {
 	scheduler scheduler
 	ran       bool // programs may have run since the end of the last Settle
 	woken     bool // a program may have become runnable since the last wait; tier B asks the runtime instead
-
-	bubblePrivate
 }
 
-//lint:ignore U1000 staticcheck does not see the uses through private.Of.
-type bubblePrivate = private.Field[forRunner]
-
-// forRunner is what only the runner asks of a bubble.
-type forRunner struct{ collectedSites }
-
 // IsPolling reports whether a goroutine rests in a loop that reads the clock, which may yet prove endless.
-func (forRunner) IsPolling() bool { return isResting() }
+func (*Bubble) IsPolling() bool { return isResting() }
 
 // newBubble is called outside the bubble.
 func newBubble() *Bubble {
@@ -66,7 +57,7 @@ func (b *Bubble) live(o Options, body func(*Bubble)) error {
 	synctest.Wait()
 	b.lines = o.Lines
 	b.takeOver(o)
-	if private.Of(&o).RestsPollers {
+	if o.RestsPollers {
 		restPollers()
 	}
 	b.turn.enter()

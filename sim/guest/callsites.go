@@ -241,12 +241,9 @@ func (s *callSites) stackWith(frames []frame) *goroutines.Stack {
 	return s.tracker.Stack(all)
 }
 
-// collectedSites gives the runner the call sites of a bubble.
-type collectedSites struct{ sites *callSites }
-
-// Annotate adds them to a history that has annotations.
-func (c collectedSites) Annotate(log *history.Log) {
-	if c.sites != nil && c.sites.tracker != nil && log.Annotations != nil {
-		c.sites.tracker.Annotate(log.Annotations)
+// Annotate adds the call sites to a history that has annotations.
+func (b *Bubble) Annotate(log *history.Log) {
+	if b.sites != nil && b.sites.tracker != nil && log.Annotations != nil {
+		b.sites.tracker.Annotate(log.Annotations)
 	}
 }

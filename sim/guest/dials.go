@@ -75,7 +75,7 @@ func (b *Bubble) dialerAt(from callers) *dialer {
 
 // MayDialOutside reports whether, in tier A, a client has taken the addresses of the servers, and no program has opened a simulated
 // socket. Its library then most likely dials by itself.
-func (forRunner) MayDialOutside(b *Bubble) bool {
+func (b *Bubble) MayDialOutside() bool {
 	hasAddresses := func(p *Process) bool { return p.isClient() && p.hasAddresses.Load() }
 	hasSocket := func(p *Process) bool { return p.openedSocket.Load() }
 	return slices.ContainsFunc(b.processes, hasAddresses) && !slices.ContainsFunc(b.processes, hasSocket)

@@ -9,10 +9,9 @@ import (
 
 	stored "github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/delays"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
-func (p *Process) delays() *delays.Host { return private.Of(&p.spec).Delays }
+func (p *Process) delays() *delays.Host { return p.spec.Delays }
 
 // reachSyncPoint is called before a goroutine locks a mutex or uses a channel.
 func (p *Process) reachSyncPoint() {

@@ -1,5 +1,3 @@
-//lint:file-ignore U1000 staticcheck does not see the uses through private.Of.
-
 package guest
 
 import (
@@ -33,19 +31,16 @@ type ownProcess struct {
 	periods periods
 }
 
-// processStarter lets package zootest start such a client.
-type processStarter struct{}
-
-// startedProcess is a client that has begun.
-type startedProcess struct {
+// Started is a client that has begun.
+type Started struct {
 	// Stop makes Running false.
 	Stop func()
 	// Census describes the goroutines of the program.
 	Census func() *goclient.Census
 }
 
-// Start runs a program as the client that the greeting describes. Ended is called when the program has, before the simulator knows.
-func (processStarter) Start(link *goclient.Link, g goclient.Greeting, program func(*Process), ended func()) startedProcess {
+// StartOwn runs a program as the client that the greeting describes. Ended is called when the program has, before the simulator knows.
+func StartOwn(link *goclient.Link, g goclient.Greeting, program func(*Process), ended func()) Started {
 	o := &ownProcess{Greeting: g, link: link}
 	o.ops = append(make(planned.Table[workloads.Op], g.Index-1), g.Ops)
 	p := &Process{own: o, spec: Spec{Index: g.Index, Name: g.Name}}
@@ -58,7 +53,7 @@ func (processStarter) Start(link *goclient.Link, g goclient.Greeting, program fu
 	go o.followPeriods()
 	o.firstID = newGoroutineID()
 	go o.run(p, program, ended)
-	return startedProcess{p.cancel, func() *goclient.Census { return o.census(p) }}
+	return Started{p.cancel, func() *goclient.Census { return o.census(p) }}
 }
 
 func (o *ownProcess) run(p *Process, program func(*Process), ended func()) {

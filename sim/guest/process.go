@@ -17,7 +17,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
@@ -50,23 +49,18 @@ type Spec struct {
 	Supervisor Supervisor          // nil: it is not a server
 	Decode     Decoder             // nil: connections to port 2181 are decoded as ZooKeeper's protocol
 
-	specPrivate
-}
-
-type specPrivate = private.Field[struct {
-	processStarter
-
 	CPU    *cpu.Core    // nil: no fault slows the program
 	Delays *delays.Host // nil: no fault delays its goroutines
-	Rules  programRules
+	Rules  ProgramRules
 	// ServerNames, if set, are given to the program in place of Servers.
 	ServerNames []string
-}]
+}
 
-// programRules are those engine rules that the project's own programs follow.
-type programRules struct{ EtcdSnapshotsUnsynced bool }
+// ProgramRules are those engine rules that the project's own programs follow.
+type ProgramRules struct{ EtcdSnapshotsUnsynced bool }
 
-type processPrivate = private.Field[programRules]
+// RulesOf returns the engine rules of a process. It is no method, so that users do not see it among theirs.
+func RulesOf(p *Process) ProgramRules { return p.spec.Rules }
 
 // Process is one simulated process on a host of its own, as the program under test sees it. Any goroutine of the
 // program may call its methods. Most programs need only a few:
@@ -80,8 +74,6 @@ type processPrivate = private.Field[programRules]
 //
 // The deprecated methods are for the simulator. They keep working, but a program must not call them.
 type Process struct {
-	processPrivate
-
 	// own is set in a client that is a real process. It then has neither b nor machine.
 	own *ownProcess
 
@@ -134,7 +126,6 @@ func (b *Bubble) NewProcess(spec Spec) *Process {
 // newLife returns the front end of an incarnation.
 func (b *Bubble) newLife(spec Spec, c *Clock, m *machine.Machine) *Process {
 	p := &Process{b: b, spec: spec, machine: m, clock: c, number: len(b.processes) + 1}
-	*private.Of(p) = private.Of(&spec).Rules
 	p.stopAt.Store(int64(clock.Never))
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	b.processes = append(b.processes, p)
@@ -222,7 +213,7 @@ func (p *Process) Servers() []string {
 	if !Exact { // in tier B, this store could change the schedule
 		p.hasAddresses.Store(true)
 	}
-	if names := private.Of(&p.spec).ServerNames; names != nil && Exact { // in tier A, package net would ask a real name server
+	if names := p.spec.ServerNames; names != nil && Exact { // in tier A, package net would ask a real name server
 		return append([]string(nil), names...)
 	}
 	all := append([]string(nil), p.spec.Servers...)

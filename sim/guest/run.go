@@ -10,7 +10,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 )
 
@@ -29,15 +28,11 @@ type Options struct {
 	// KnownLoop, if set, reports whether an earlier run had this busy loop. It is then reported after a fraction of the patience.
 	KnownLoop func(*Loop) bool
 
-	optionsPrivate
-}
-
-type optionsPrivate = private.Field[struct {
 	// CallSites collects where programs make their requests and where they sleep. It is slow.
 	CallSites bool
 	// RestsPollers lets virtual time pass for a goroutine that keeps reading the clock, in tier B.
 	RestsPollers bool
-}]
+}
 
 // StuckError says that programs kept virtual time from passing.
 type StuckError struct {
@@ -92,9 +87,8 @@ func Run(o Options, body func(*Bubble)) error {
 	defer own(o.Key)()
 	b := newBubble()
 	b.limits.realInputs = o.RealInputs
-	if private.Of(&o).CallSites {
+	if o.CallSites {
 		b.sites = newCallSites()
-		private.Of(b).sites = b.sites
 	}
 	ended := make(chan ending, 1)
 	stuck := make(chan *StuckError, 1)

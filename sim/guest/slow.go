@@ -2,12 +2,11 @@ package guest
 
 import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // awaitCPU pays for one read or write while the host is slow. The caller must hold no lock that the driver needs.
 func (c *Conn) awaitCPU() {
-	if !private.Of(&c.p.spec).CPU.IsSlow() || c.p.over() || c.socket.Family() == socket.Unix {
+	if !c.p.spec.CPU.IsSlow() || c.p.over() || c.socket.Family() == socket.Unix {
 		return
 	}
 	task := cpuTask{heldGoroutine{release: make(chan struct{})}}
@@ -24,7 +23,7 @@ func (t cpuTask) apply(p *Process) {
 		return
 	}
 	p.held = append(p.held, t.heldGoroutine)
-	private.Of(&p.spec).CPU.Submit(func() {
+	p.spec.CPU.Submit(func() {
 		p.releaseHeld(func(h heldGoroutine) bool { return h == t.heldGoroutine })
 	})
 }

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Eventually states whether a condition of this process, such as "I am listed", holds now. After the faults it must come to
@@ -54,7 +53,7 @@ func (p *Process) Happened(name, id string) {
 // All processes keep Running after the faults until they have had time to recover. See docs/properties.md.
 func (p *Process) Attempt(name string, call func() error) error {
 	p.requireName("Attempt", name)
-	showsEnd, returned := p.own != nil || !private.Of(p.spec.Log).FewerStarts, false // a further request could change an older plan's schedule
+	showsEnd, returned := p.own != nil || !p.spec.Log.FewerStarts, false // a further request could change an older plan's schedule
 	end := record.AttemptEnded{Attempt: &record.Attempt{Name: name, ShowsEnd: showsEnd}}
 	p.record(end.Attempt)
 	defer func() {

@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/plots"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -35,7 +34,7 @@ func MissingPlots(dir string, f reports.Finding) error {
 
 func writeTimeline(dir string, f reports.Finding) error {
 	return writePlot(filepath.Join(dir, Timeline), func(format plots.Format) ([]byte, error) {
-		return private.Of(&plots.Graph{}).Timeline(f, format)
+		return plots.TimelineOf(f, format)
 	})
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -72,7 +71,7 @@ func (t *table[T]) get(build func() T) T {
 // Of indexes a history whose operations are in the order of their calls. The history must not change afterwards.
 func Of(l *history.Log) *Index {
 	x := &Index{
-		Log: l, Died: l.Deaths(), HoldRules: private.Of(l).HoldRules,
+		Log: l, Died: l.Deaths(), HoldRules: l.HoldRules,
 		sessions: map[wire.SessionID]*Session{}, sessionsOf: map[int][]*Session{},
 		leases: map[int][]*history.Fact{}, declaresWait: map[int]bool{},
 	}
@@ -124,7 +123,7 @@ func (x *Index) TimeOf(position uint64) clock.Instant {
 // Before returns the history as it was before its i-th fact. An acquire is recorded only when it ends.
 func (x *Index) Before(i int) *history.Log {
 	l, end := &history.Log{Initial: x.Initial, Facts: x.Facts[:i], End: x.End}, x.Facts[i].Seq
-	private.Of(l).HoldRules = x.HoldRules
+	l.HoldRules = x.HoldRules
 	for _, op := range x.Ops {
 		open := End(&op) > end
 		if op.Call > end || open && (op.Kind == history.Acquire || op.Kind == history.Phantom) {

@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -23,7 +22,7 @@ const herdSize = 3
 // Herd checks that the release of a user's lock or leadership does not wake many waiters who then wait again.
 func Herd() Checker {
 	return Checker{checkers.New(herdRule.Checker, []checkers.Rule{herdRule}, func(e *checkers.Evidence, r *checkers.Result) {
-		x := private.Of(e).Index
+		x := e.Index
 		if len(x.Processes) <= herdSize || len(x.Holds()) == 0 || !hasCrowd(x) {
 			return
 		}

@@ -15,7 +15,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/logline"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 func isAttempt(f *history.Fact) bool {
@@ -54,8 +53,7 @@ func addFailure(c *outcome.Check, bySignature map[string]int, f outcome.Finding)
 		bySignature[f.Signature], c.Findings = len(c.Findings), append(c.Findings, f)
 		return
 	}
-	first := private.Of(&c.Findings[i])
-	first.Repeats = append(first.Repeats, outcome.Finding{Class: f.Class, Message: f.Message, Evidence: f.Evidence})
+	c.Findings[i].Repeats = append(c.Findings[i].Repeats, outcome.Finding{Class: f.Class, Message: f.Message, Evidence: f.Evidence})
 }
 
 func failedAttempt(log *history.Log, end *history.Fact) outcome.Finding {

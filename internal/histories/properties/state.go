@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -100,7 +99,7 @@ func (s *state) reset(initial []history.Znode) {
 		e.now.data, e.now.stat.DataLength, e.now.stat.Version = string(z.Data), int32(len(z.Data)), z.Version
 	}
 	for i := range initial { // only now, because each child has changed its parent's
-		if stat := *private.Of(&initial[i]); stat != (wire.Stat{}) {
+		if stat := initial[i].Stat; stat != (wire.Stat{}) {
 			s.entry(string(initial[i].Path)).now.stat = stat
 		}
 	}

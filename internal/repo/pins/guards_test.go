@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/engine"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // TestEachRuleIsGuarded turns off one rule at a time, and expects its pin to notice. Otherwise the former behavior could be
@@ -57,7 +56,7 @@ func (p pin) needs(t *testing.T, dir, rule string) bool {
 		return false
 	}
 	field.SetBool(false)
-	private.Of(plan).Rules = &rules
+	plan.OtherRules = &rules
 	return !assert.ObjectsAreEqual(p.result, p.replay(t, dir, plan))
 }
 

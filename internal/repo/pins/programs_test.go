@@ -11,7 +11,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/wire"
@@ -284,6 +283,6 @@ func membersLeave() *scenarios.Scenario {
 		}
 		return nil
 	}
-	private.Of(s).Properties = []properties.Property{{Kind: recorded.Eventually, Name: "a member", Check: hasMember}}
+	s.Properties = []properties.Property{{Kind: recorded.Eventually, Name: "a member", Check: hasMember}}
 	return s
 }

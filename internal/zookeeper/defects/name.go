@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Name sets the Defect of each finding that a known defect explains.
@@ -32,7 +31,7 @@ func nameOfAll(x *held.Index, f outcome.Finding) string {
 		later.Rule = f.Rule
 		return nameOf(x, later) == ""
 	}
-	if name == "" || slices.ContainsFunc(private.Of(&f).Repeats, isUnnamed) {
+	if name == "" || slices.ContainsFunc(f.Repeats, isUnnamed) {
 		return ""
 	}
 	return name

@@ -15,7 +15,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // recordedRun returns a finding of a real program, and its abridged history.
@@ -134,9 +133,9 @@ func TestAViewWithoutAWatchIsStaleWhateverTheLookupsDo(t *testing.T) {
 
 func TestALaterOccurrenceWithoutADefectTakesTheNameAway(t *testing.T) {
 	log, f := recordedRun(t, "kazoo-double-create")
-	private.Of(&f).Repeats = []outcome.Finding{{Evidence: f.Evidence}}
+	f.Repeats = []outcome.Finding{{Evidence: f.Evidence}}
 	require.Equal(t, "kazoo/double-create", nameIn(log, f))
-	private.Of(&f).Repeats = []outcome.Finding{{Evidence: f.Evidence[len(f.Evidence)-1:]}}
+	f.Repeats = []outcome.Finding{{Evidence: f.Evidence[len(f.Evidence)-1:]}}
 	require.Empty(t, nameIn(log, f))
 }
 

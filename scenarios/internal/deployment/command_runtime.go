@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -35,7 +34,7 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 		spec.Instance = 1
 	}
 	at := place{spec.Instance, spec.Host.Name(), spec.Servers}
-	if names := private.Of(&spec).ServerNames; names != nil {
+	if names := spec.ServerNames; names != nil {
 		at.servers = names
 	}
 	if l := d.options.Launcher; l != nil {
@@ -102,8 +101,8 @@ func (d *Deployment) config(spec guest.Spec, role resolved.Role, p *program.Prog
 	}
 	d.hosts = append(d.hosts, capture.Host{Addr: netip.MustParseAddr(spec.Host.Name()), Name: name, Process: spec.Index, Secret: secret})
 	return trap.Config{
-		Program: p, HostName: ownName(p.Container, role.Name, spec.Instance), Points: spec.Points, CPU: private.Of(&spec).CPU,
-		Date: d.plan.Date, Limit: d.reach, Abort: d.abort, Delays: private.Of(&spec).Delays,
+		Program: p, HostName: ownName(p.Container, role.Name, spec.Instance), Points: spec.Points, CPU: spec.CPU,
+		Date: d.plan.Date, Limit: d.reach, Abort: d.abort, Delays: spec.Delays,
 		Tape: d.options.Tape, Budget: d.budget, Rules: d.plan.Rules, Finish: spec.Index > 0 && role.Command.Finish,
 		Setup:      func(e *history.SetupError) bool { return d.setupFailed(e, role.Name) },
 		Volumes:    d.volumesOf(role.Name),

@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -108,7 +107,7 @@ func (g *goClient) Hears(line string) bool {
 	case m.Failed != nil:
 		g.noteFailure(m.Failed)
 	case m.Raced != "":
-		private.Of(g.d.log).RaceLog += m.Raced
+		g.d.log.RaceLog += m.Raced
 	case m.Warning != nil:
 		g.d.world.Warn(*m.Warning)
 	case m.Refused != nil:
@@ -123,7 +122,7 @@ func (g *goClient) Hears(line string) bool {
 }
 
 func (g *goClient) noteFailure(l *goclient.Log) {
-	log := private.Of(g.d.log)
+	log := g.d.log
 	log.FailedLogs = append(log.FailedLogs, l.Text)
 	g.guest.Record(record.Fact{Kind: history.TestFailed, Guest: &history.Guest{Since: g.d.now()}})
 }

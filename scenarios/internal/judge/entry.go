@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -73,8 +72,8 @@ func (j *judge) collect(log *history.Log, out *outcome.Outcome) {
 
 func (j *judge) addCheck(c outcome.Check, index int) {
 	for _, first := range c.Findings {
-		repeats := private.Of(&first).Repeats
-		private.Of(&first).Repeats = nil
+		repeats := first.Repeats
+		first.Repeats = nil
 		last := j.add(first, index, nil)
 		for _, r := range repeats {
 			if r.Rule != "" {

@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/silence"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
@@ -141,10 +140,10 @@ func addOccurrence(findings []outcome.Finding, e *entry) []outcome.Finding {
 		return append(findings, e.Finding)
 	}
 	first, repeat := &findings[len(findings)-1], e.Finding
-	repeats := private.Of(first).Repeats
+	repeats := first.Repeats
 	if repeat.Class == outcome.Bug && first.Class == outcome.Limitation {
 		*first, repeat = repeat, *first
 	}
-	private.Of(first).Repeats = append(repeats, repeat)
+	first.Repeats = append(repeats, repeat)
 	return findings
 }

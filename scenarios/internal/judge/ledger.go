@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -105,7 +104,7 @@ func Close(out *outcome.Outcome, strict warnings.Level) {
 	}
 	for _, c := range out.Checks {
 		for i := range c.Findings {
-			private.Of(&c.Findings[i]).Repeats = nil // the ledger has counted them
+			c.Findings[i].Repeats = nil // the ledger has counted them
 		}
 	}
 }

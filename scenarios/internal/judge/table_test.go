@@ -13,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
@@ -202,7 +201,7 @@ func TestAnExcuseForOneOccurrenceHidesNoOther(t *testing.T) {
 	s.reconnects(2).sends(2, "setData", "/b", history.OK).at(90)
 	second := s.fails(2, history.ProcessFailure{Message: lost})
 	second.Rule = ""
-	private.Of(&first).Repeats = []outcome.Finding{second, second}
+	first.Repeats = []outcome.Finding{second, second}
 	out := s.decide(s.inOutage(), first)
 	require.Len(t, out.Findings(), 1)
 	require.Equal(t, lost, out.Findings()[0].Message)

@@ -3,7 +3,6 @@ package lab
 import (
 	"errors"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
@@ -17,7 +16,7 @@ func (r *Runner) Outline(t trial.Trial) (planner.Outline, error) {
 	}
 	r.drawing.Lock()
 	defer r.drawing.Unlock()
-	return private.Of(t.Of.Scenario).Outline(t.Of.Scenario, *t.Try), nil
+	return scenarios.Outline(t.Of.Scenario, *t.Try), nil
 }
 
 // Draw returns the plan of a trial's try, which must exist. A branch takes a run, and only a worker runs Go guests.

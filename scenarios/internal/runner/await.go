@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
@@ -86,7 +85,7 @@ func (w *world) awaitProgress() error {
 		if err := w.recordWaiters(start, patience); err != nil {
 			return err
 		}
-		limits := &history.Guest{Since: start, Patience: patience, Strict: w.scenario.GuestChecks.Strict, HoldRules: private.Of(w.log).HoldRules}
+		limits := &history.Guest{Since: start, Patience: patience, Strict: w.scenario.GuestChecks.Strict, HoldRules: w.log.HoldRules}
 		w.log.Fact(history.Fact{Kind: history.ProgressAwaited, At: w.now(), Guest: limits})
 	}
 	return nil

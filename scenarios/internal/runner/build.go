@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/host/delays"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
@@ -97,7 +96,7 @@ func build(s *resolved.Scenario, p *resolved.Plan, o Options, b *guest.Bubble) *
 
 func emptyWorld(s resolved.Scenario, p *resolved.Plan) *world {
 	simulated := sim.New(p.Sim)
-	private.Of(simulated).LongestSession = s.LongestSession
+	simulated.LongestSession = s.LongestSession
 	return &world{sim: simulated, log: simulated.Log, scenario: &s, plan: p}
 }
 

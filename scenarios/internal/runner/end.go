@@ -4,7 +4,6 @@ import (
 	"errors"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -13,21 +12,21 @@ import (
 
 // end records what only this process can see of the run's end. Err is why the run could not go on, if so.
 func (w *world) end(err error) *history.End {
-	for _, noted := range private.Of(w.log).Warnings {
+	for _, noted := range w.log.Warnings {
 		w.warn(noted)
 	}
 	end := &history.End{At: w.now(), Stopped: err == nil && w.sim.Kernel.Stopped(), Warnings: w.warnings, EarlyStops: w.earlyStops}
-	for _, x := range private.Of(w.log).RepeatedErrors {
+	for _, x := range w.log.RepeatedErrors {
 		end.RepeatedErrors = append(end.RepeatedErrors, *x)
 	}
 	if err != nil {
 		end.Abort = abortOf(err)
 		end.Abort.Client = w.panicked(err)
 	}
-	if server := private.Of(w.log).DeclaringServer; server != "" {
+	if server := w.log.DeclaringServer; server != "" {
 		end.Warnings = append(end.Warnings, runchecks.UncheckedDeclarations(server))
 	}
-	if w.bubble != nil && private.Of(w.bubble).MayDialOutside(w.bubble) {
+	if w.bubble != nil && w.bubble.MayDialOutside() {
 		end.Warnings = append(end.Warnings, warnings.DialsOutside)
 	}
 	errors.As(err, &end.Setup)

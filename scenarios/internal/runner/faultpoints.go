@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/delays"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -24,13 +23,13 @@ func (w *world) equip(spec *guest.Spec, role resolved.Role, m *sim.Machine) {
 		spec.Points, spec.SyncPointsFrom = w.sim.CrashPointsOf(m), w.firstSyncPoint()
 	}
 	if role.Kind.Controlled && !w.plan.Rules.GuestsAreNeverSlow {
-		private.Of(spec).CPU = cpu.New(w.sim.Kernel, m.Host.Name())
+		spec.CPU = cpu.New(w.sim.Kernel, m.Host.Name())
 	}
-	private.Of(spec).Delays = w.addDelays(spec.Index)
+	spec.Delays = w.addDelays(spec.Index)
 	if role.Disk {
 		spec.Disk = w.sim.AddGuestDisk(m, role.SyncCommitsName)
 		spec.Disk.SetRules(w.plan.Rules)
-		private.Of(spec).Rules.EtcdSnapshotsUnsynced = w.plan.Rules.EtcdSnapshotsUnsynced
+		spec.Rules.EtcdSnapshotsUnsynced = w.plan.Rules.EtcdSnapshotsUnsynced
 		if role.Command != nil && !w.plan.Rules.ZerosAnywhere && !w.plan.Rules.UnorderedAppends {
 			spec.Disk.LimitZerosToTails()
 		}
@@ -53,7 +52,7 @@ func (w *world) addDelays(process int) *delays.Host {
 	}
 	h := &delays.Host{
 		World: w.sim, Log: w.log, Key: w.plan.Key.Of("delays").Int(uint64(process)), Process: process, Faults: faults,
-		Held: w.plan.Root != nil, Explains: w.options.Debugging.Sites || private.Of(&w.options.Guest).CallSites,
+		Held: w.plan.Root != nil, Explains: w.options.Debugging.Sites || w.options.Guest.CallSites,
 		Narrow: w.plan.Rules.NarrowDelays, Packages: w.scenario.DelayedPackages,
 	}
 	w.delays = append(w.delays, h)
@@ -117,7 +116,7 @@ func awaitsLookup(c fault.Clause) bool { return c.On == fault.OnLookup }
 func (w *world) newDNS() *guest.DNS {
 	dns := &guest.DNS{}
 	if slices.ContainsFunc(w.plan.Faults, awaitsLookup) {
-		dns.Faults.Watch = func(host *simnet.Host, answer func()) { private.Of(w.sim).LookedUp(w.sim, host, answer) }
+		dns.Faults.Watch = func(host *simnet.Host, answer func()) { w.sim.LookedUp(host, answer) }
 	}
 	return dns
 }

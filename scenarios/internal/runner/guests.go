@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -94,7 +93,7 @@ func (w *world) guestSpec(index int, m *sim.Machine) guest.Spec {
 	}
 	spec.Servers = slices.Clone(w.scenario.Addresses)
 	if index != runchecks.ProbeClient {
-		private.Of(&spec).ServerNames = w.scenario.Names
+		spec.ServerNames = w.scenario.Names
 	}
 	for i := 1; i <= w.plan.Clients; i++ {
 		spec.Clients = append(spec.Clients, sim.ClientHost(i))
@@ -126,7 +125,7 @@ func (w *world) addGuestClient(i int) {
 	w.compareWithStock(&spec)
 	w.connect(&spec)
 	w.tapTraffic(&spec, role)
-	g := &guestClient{Guest: w.runtimeOf(role.Kind).Add(spec, role), w: w, client: i, core: private.Of(&spec).CPU}
+	g := &guestClient{Guest: w.runtimeOf(role.Kind).Add(spec, role), w: w, client: i, core: spec.CPU}
 	// An isolated client of serving roles goes on recording: one that gives up its lock in time must not count as a holder.
 	if !role.Calls {
 		m.Hold = g.hold
@@ -173,7 +172,7 @@ func (w *world) addGuestServer(i int) {
 	spec.Machine, spec.Role, spec.Instance, spec.Supervisor = w.plan.Clients+i, role.Name, instance, m
 	w.equip(&spec, role, m.Machine)
 	w.connectServer(&spec, role)
-	g := guestServer{w.runtimeOf(role.Kind).Add(spec, role), m, private.Of(&spec).CPU, w.deployment.Supervisor()}
+	g := guestServer{w.runtimeOf(role.Kind).Add(spec, role), m, spec.CPU, w.deployment.Supervisor()}
 	if role.Kind.Controlled {
 		m.Lodge(g, g.Clocks())
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/internal/host/planned"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
@@ -26,7 +25,7 @@ func runInBubble(s *resolved.Scenario, p *resolved.Plan, o Options) (out *outcom
 	o.Guest.Key, o.Guest.Schedule = p.Key.Of("guests"), p.Schedule
 	o.Guest.KnownLoop, o.Guest.Date = knownLoop(o.KnownLoops), p.Date
 	o.Guest.RealInputs = o.Look != nil
-	private.Of(&o.Guest).RestsPollers = !p.Rules.GuestPollsTakeNoTime
+	o.Guest.RestsPollers = !p.Rules.GuestPollsTakeNoTime
 	o.Shared = 0 // a checkpoint would lack the goroutines
 	for o.tape = range o.sessions(s, p) {
 		out, clean = runSession(s, p, o)

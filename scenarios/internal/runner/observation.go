@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/silence"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/scenarios/internal/aim"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
@@ -93,7 +92,7 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 		o.Unguarded = w.gate.Unguarded()
 	}
 	for _, t := range w.options.Observing.Triggers {
-		times := private.Of(w.sim).TriggerCount(w.sim, t.Event, t.Server)
+		times := w.sim.TriggerCount(t.Event, t.Server)
 		if t.Event == fault.OnEstablished && w.firstLeader > 0 { // it was elected before the counting began
 			times++
 		}

@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/divergence"
@@ -116,7 +115,7 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 	w.deployment.RecordMishaps()
 	log := w.log.Sorted()
 	log.End = w.end(err)
-	log.Inputs, private.Of(log).LookedAt = w.deployment.Inputs(), w.scenario.View.SeenFiles()
+	log.Inputs, log.LookedAt = w.deployment.Inputs(), w.scenario.View.SeenFiles()
 	w.hideFolderNames(log)
 	w.secrets = w.secrets.After(w.deployment.Sent())
 	unmasked := *log
@@ -131,7 +130,7 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 		log.Disk, log.Exchanges, log.HalfOpen = w.sim.DiskEvents(), w.exchanges.notable(log), w.sim.HalfOpen()
 		log.Checkout = w.scenario.View.Checkout()
 		if w.bubble != nil {
-			private.Of(w.bubble).Annotate(log)
+			w.bubble.Annotate(log)
 		}
 		w.deployment.AddCallSites(log)
 		w.secrets = w.secrets.With(loginsInSources(log))

@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -32,7 +31,7 @@ func (w *world) awaitPolls() error {
 	if w.bubble == nil {
 		return nil
 	}
-	return w.passWhile(limit, private.Of(w.bubble).IsPolling)
+	return w.passWhile(limit, w.bubble.IsPolling)
 }
 
 // lookForLeaks records what is left of the clients. A goroutine that waits for a timer is no leak, so a run that seems to
@@ -98,7 +97,7 @@ func (w *world) converge(atLeast time.Duration) (held bool, err error) {
 func (w *world) takeCensus() {
 	c := w.scenario.GuestChecks
 	limits := &history.Guest{Since: w.stoppedAt, Patience: c.Patience, Notice: cmp.Or(c.Converge, w.session()+2*time.Second), Strict: c.Strict}
-	limits.HoldRules = private.Of(w.log).HoldRules
+	limits.HoldRules = w.log.HoldRules
 	w.log.Fact(history.Fact{Kind: history.Census, At: w.now(), Guest: limits})
 	for _, r := range w.runtimes {
 		for _, f := range r.Census() {

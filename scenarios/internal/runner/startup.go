@@ -2,7 +2,6 @@ package runner
 
 import (
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 )
 
@@ -25,7 +24,7 @@ func (w *world) arm() {
 		w.sim.TallyCrashPoints()
 	}
 	if w.countsTriggers() {
-		private.Of(w.sim).CountTriggers(w.sim, w.options.Observing.ServersFrom)
+		w.sim.CountTriggers(w.options.Observing.ServersFrom)
 	}
 	w.sim.Arm(w.plan.Faults)
 }

@@ -3,7 +3,6 @@ package runner
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -16,7 +15,7 @@ const ensembleProbeHost = "10.0.2.5"
 
 // observeEnsemble is called when the world has no machines yet.
 func (w *world) observeEnsemble() {
-	private.Of(w.sim).ObserveEnsemble(w.sim, w.scenario.Ensemble, w.plan.AimsAtZooKeeper)
+	w.sim.ObserveEnsemble(w.scenario.Ensemble, w.plan.AimsAtZooKeeper)
 }
 
 func (w *world) probeEnsemble() {

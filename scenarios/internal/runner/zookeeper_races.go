@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim"
@@ -31,7 +30,7 @@ func (w *world) addGate() {
 	}
 	w.gate = races.NewGate(gateWorld{w}, w.sim.Kernel, w.log, traits)
 	w.gate.SetRules(w.plan.Rules.WordsBesideIDsStay)
-	private.Of(w.sim.Net).Intercept = w.intercept
+	w.sim.Net.Intercept = w.intercept
 }
 
 func (w *world) spares(client int) bool {
@@ -98,10 +97,10 @@ func (g gateWorld) ArmedAt() clock.Instant             { return g.w.sim.ArmedAt(
 func (g gateWorld) NeedsRivals() bool                  { return g.w.awaitsProperties() }
 func (g gateWorld) Leader() int                        { return g.w.sim.Leader() }
 func (g gateWorld) ClientDid(client int, event string) { g.w.sim.ClientDid(client, event) }
-func (g gateWorld) Expire(client int)                  { private.Of(g.w.sim).Expire(g.w.sim, client) }
+func (g gateWorld) Expire(client int)                  { g.w.sim.Expire(client) }
 
 func (g gateWorld) ServerDid(server int, event string) {
-	private.Of(g.w.sim).ServerDid(g.w.sim, server, event)
+	g.w.sim.ServerDid(server, event)
 }
 
 func (g gateWorld) Stop(client int) {

@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
@@ -84,7 +83,7 @@ func (t *stockTap) Got(at clock.Instant, b []byte) {
 	if granted := millisAt(t.got, grantedAt); granted > 0 {
 		t.checkTimeout(millisAt(t.sent, askedAt), granted)
 	}
-	if t.w.scenario.Stock.Refusals && private.Of(t.w.sim.Net).MostAccepted(t.host, record.ZooKeeperPort) > stockConnections {
+	if t.w.scenario.Stock.Refusals && t.w.sim.Net.MostAccepted(t.host, record.ZooKeeperPort) > stockConnections {
 		t.warnOfStock("maxClientCnxns", fmt.Sprintf("has more than %d connections to one server, which a stock server refuses", stockConnections))
 	}
 }

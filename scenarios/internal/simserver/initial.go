@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/node/acl"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/txnlog"
@@ -46,7 +45,7 @@ func NewInitialTree(nodes []tree.Stored) (*InitialTree, error) {
 		if stored.Path != tree.ConfigPath {
 			open := acl.Policy{}.Allowed(t.ACL(n), wire.PermRead, nil)
 			z := history.Znode{Path: stored.Path, Version: n.Version(), Data: n.Data, Restricted: !open}
-			*private.Of(&z) = n.Stat()
+			z.Stat = n.Stat()
 			initial.Znodes = append(initial.Znodes, z)
 		}
 	}

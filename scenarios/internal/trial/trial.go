@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/sim/divergence"
@@ -115,7 +114,7 @@ func (from Source) Draw(s *scenarios.Scenario) (*scenarios.Plan, error) {
 	if !from.Try.OfRoot {
 		branches = from.Seed.Branches
 	}
-	p, err := private.Of(s).PlanOf(s, *from.Try, branches, from.Bugs)
+	p, err := scenarios.PlanOf(s, *from.Try, branches, from.Bugs)
 	Schedule(s, p, from.Schedule)
 	return p, err
 }

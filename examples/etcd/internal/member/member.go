@@ -4,10 +4,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"go.etcd.io/etcd/server/v3/embed"
-
-	"github.com/zoobreak/zoobreak/internal/lib/private"
+	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/zootest"
+	"go.etcd.io/etcd/server/v3/embed"
 )
 
 // RoleName is the name of the members' role.
@@ -41,7 +40,7 @@ func run(p *zootest.Process, reportKeys bool) {
 	if reportKeys {
 		r = recorder{truthOf(p), p}
 		intercept(config, r.unary, r.stream)
-		if !private.Of(p).EtcdSnapshotsUnsynced {
+		if !guest.RulesOf(p).EtcdSnapshotsUnsynced {
 			logger = syncSnapshots(logger, p, config.Dir)
 		}
 	}

@@ -2,7 +2,6 @@ package record
 
 import (
 	"github.com/zoobreak/zoobreak/internal/lib/fieldtree"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // queried is the shared state as a process last read it under one name.
@@ -21,7 +20,7 @@ func (c *client) applyShared(s *sent, version int64) (atomic bool) {
 		return fieldtree.Preserves(read.state, before, s.State())
 	}
 	s.err = s.Apply()
-	if !s.Write && s.err == nil && s.State != nil && private.Of(c.r.cfg.Log).HoldRules {
+	if !s.Write && s.err == nil && s.State != nil && c.r.cfg.Log.HoldRules {
 		c.queried[s.Name] = queried{s.State(), version}
 	}
 	return false

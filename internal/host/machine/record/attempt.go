@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 )
 
 // Attempt begins a call that may fail only because of a fault.
@@ -32,7 +31,7 @@ const maxErrorLength = 500
 
 func (a *Attempt) apply(r *Recorder) {
 	a.began = r.cfg.Kernel.Now()
-	if r.succeeding[a.Name] && private.Of(r.cfg.Log).FewerStarts {
+	if r.succeeding[a.Name] && r.cfg.Log.FewerStarts {
 		return
 	}
 	start := a.fact(factkind.AttemptBegan, "")

@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -77,7 +76,7 @@ func (r *Recorder) declare(kind history.FactKind, at string, detail *history.Gue
 	if r.IsClient() || r.cfg.UsesZooKeeper {
 		Fact(f).apply(r)
 	} else if r.cfg.Client < 0 && r.live() {
-		private.Of(r.cfg.Log).DeclaringServer = r.cfg.Name
+		r.cfg.Log.DeclaringServer = r.cfg.Name
 	}
 	if kind == history.DeclaredLeader && r.cfg.Elected != nil {
 		r.cfg.Elected()

@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/factkind"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -73,7 +72,7 @@ func (r *Recorder) isDisconnected() bool {
 	for i := len(ops) - 1; i >= 0; i-- {
 		if op := &ops[i]; op.Client == r.cfg.Client && op.Kind == history.Wire && op.Name == history.Handshake && op.Detail != nil {
 			limit := time.Duration(op.Detail.TimeoutMillis*2/3) * time.Millisecond
-			return op.Detail.Closed || private.Of(r.cfg.Log).HoldRules && r.cfg.Kernel.Now().Sub(op.Detail.HeardAt) >= limit
+			return op.Detail.Closed || r.cfg.Log.HoldRules && r.cfg.Kernel.Now().Sub(op.Detail.HeardAt) >= limit
 		}
 	}
 	return false
@@ -84,7 +83,7 @@ func (l *lock) target(t Target) *claim {
 	switch h := &l.held; {
 	case t.Lock != "" && !t.IfKnown:
 		return h.named(t.Lock)
-	case !private.Of(l.r.cfg.Log).HoldRules:
+	case !l.r.cfg.Log.HoldRules:
 		return &claim{name: l.name, token: l.token, session: l.session}
 	case h.claims[t.Lock] != nil:
 		return h.claims[t.Lock]

@@ -6,7 +6,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -80,7 +79,7 @@ func (a Acquired) start(r *Recorder) {
 	if a.Shared {
 		op.Text = held.Shared
 	}
-	if l.held.several && private.Of(r.cfg.Log).HoldRules {
+	if l.held.several && r.cfg.Log.HoldRules {
 		op.Detail = &history.Detail{Requested: c.idleSince}
 	}
 	l.acquire(op)

@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/logline"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
 )
 
@@ -115,7 +114,7 @@ func (r *Recorder) countError(l timedLine) {
 		Lines: s.lines, Rounds: s.rounds, Prompted: max(s.prompted, r.answersWith(message, s.first)),
 	}
 	r.storms.noted++
-	all := &private.Of(r.cfg.Log).RepeatedErrors
+	all := &r.cfg.Log.RepeatedErrors
 	*all = append(*all, s.noted)
 }
 

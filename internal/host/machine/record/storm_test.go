@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/private"
 	"github.com/zoobreak/zoobreak/net"
 )
 
@@ -22,7 +21,7 @@ func TestARetryStorm(t *testing.T) {
 				r.watchForStorm(fmt.Sprintf(line, at.Milliseconds()), clock.Instant(at))
 			}
 		}
-		return private.Of(r.cfg.Log).RepeatedErrors
+		return r.cfg.Log.RepeatedErrors
 	}
 	const fast, long, refused = 40 * time.Millisecond, 10 * time.Second, "WARNING job %d failed: connection refused"
 
@@ -49,7 +48,7 @@ func TestRoundsThatCallersPromptAreCounted(t *testing.T) {
 			r.watchForStorm("FATAL: still starting up", at)
 			log.Ops = append(log.Ops, history.Op{Client: 1, ReturnAt: at, Error: answer})
 		}
-		storm := private.Of(log).RepeatedErrors[0]
+		storm := log.RepeatedErrors[0]
 		return storm.Prompted >= storm.Rounds
 	}
 	const refusal = "connection failed: FATAL: still starting up"

@@ -7,12 +7,9 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// Patterns describes all patterns of faults, for the commands explain and list.
-func (moduleMethods) Patterns() []patterns.Description { return patterns.Descriptions() }
-
 // SparesClients reports whether the clients are a user's programs on ZooKeeper, and no seed kills one. Kills come from the
 // scenario's story, which leaves them out of some seeds.
-func (moduleMethods) SparesClients(s *Scenario) bool {
+func SparesClients(s *Scenario) bool {
 	const samples = 20
 	if !s.unknownGuests || s.Faults.Max == 0 || s.Servers == 0 || s.service().traits().Serves {
 		return false
@@ -25,3 +22,6 @@ func (moduleMethods) SparesClients(s *Scenario) bool {
 	}
 	return true
 }
+
+// PatternDescriptions describes all patterns of faults, for the commands explain and list.
+func PatternDescriptions() []patterns.Description { return patterns.Descriptions() }
