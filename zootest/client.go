@@ -43,7 +43,7 @@ func (h *hunt) beClient() {
 	cleanups := gotest.Begin(true)
 	c.link.Tell(goclient.Message{Ready: true, Failed: c.earlyFailure()})
 	greeting := (<-c.link.Orders()).Greeting
-	p := guest.StartOwn(c.link, *greeting, h.program, c.report)
+	p := guest.StartOwn(c.link, *greeting, h.plannedOps(greeting), h.program, c.report)
 	for o := range c.link.Orders() {
 		c.report()
 		switch {

@@ -2,10 +2,13 @@ package zootest
 
 import (
 	"cmp"
+	"encoding/json"
 	"iter"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/zoobreak/zoobreak/internal/host/goclient"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/host/planned"
@@ -68,4 +71,13 @@ func spread(ops []workloads.Op, key rng.Key, duration time.Duration) []workloads
 		ops[i].At = clock.Span(at)
 	}
 	return ops
+}
+
+// plannedOps returns the table of a client that is a real process. It has only its own operations.
+func (h *hunt) plannedOps(g *goclient.Greeting) *planned.Table[workloads.Op] {
+	table := make(planned.Table[workloads.Op], g.Index)
+	if err := json.Unmarshal(g.Ops, &table[g.Index-1]); err != nil {
+		h.t.Fatal("zootest: ", err)
+	}
+	return &table
 }

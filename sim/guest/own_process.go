@@ -14,8 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
 	"github.com/zoobreak/zoobreak/internal/host/goclient"
-	"github.com/zoobreak/zoobreak/internal/host/planned"
-	"github.com/zoobreak/zoobreak/workloads"
 )
 
 // ownProcess is the front end of a client that is a real process. It needs no bubble: the simulator answers its system calls.
@@ -25,7 +23,7 @@ type ownProcess struct {
 
 	// Goroutines up to firstID were there before the program, and count in no census.
 	firstID int
-	ops     planned.Table[workloads.Op]
+	ops     any // a pointer to the table of its operations
 
 	mu      sync.Mutex // guards periods
 	periods periods
@@ -40,9 +38,9 @@ type Started struct {
 }
 
 // StartOwn runs a program as the client that the greeting describes. Ended is called when the program has, before the simulator knows.
-func StartOwn(link *goclient.Link, g goclient.Greeting, program func(*Process), ended func()) Started {
-	o := &ownProcess{Greeting: g, link: link}
-	o.ops = append(make(planned.Table[workloads.Op], g.Index-1), g.Ops)
+// Ops is the one value that Shared can return.
+func StartOwn(link *goclient.Link, g goclient.Greeting, ops any, program func(*Process), ended func()) Started {
+	o := &ownProcess{Greeting: g, link: link, ops: ops}
 	p := &Process{own: o, spec: Spec{Index: g.Index, Name: g.Name}}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	if g.Stopped {
@@ -109,7 +107,7 @@ const withoutSharedMemory = "keep that state in a p.Counter, a p.FencedCounter o
 
 // sharedWithProcess is Shared for such a client. It has only its own operations.
 func sharedWithProcess[T any](o *ownProcess) *T {
-	table, isPlanned := any(&o.ops).(*T)
+	table, isPlanned := o.ops.(*T)
 	if !isPlanned {
 		o.link.Refuse("zootest.Shared, whose value is in the memory of one process", withoutSharedMemory)
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
-	"github.com/zoobreak/zoobreak/workloads"
 )
 
 // Env is set in the environment of such a client.
@@ -58,8 +57,8 @@ type Greeting struct {
 	Name           string
 	Servers, Hosts []string
 	Seed           rng.Key
-	Ops            []workloads.Op // that the plan has left for it
-	Stopped        bool           // it begins after the order to stop
+	Ops            json.RawMessage // the list of those that the plan has left for it
+	Stopped        bool            // it begins after the order to stop
 	Elapsed        time.Duration
 	Period         time.Duration // the length of each of the history.Periods
 }

@@ -1,6 +1,7 @@
 package deployment
 
 import (
+	"encoding/json"
 	"slices"
 	"time"
 
@@ -57,7 +58,8 @@ func (g *goClient) Start(ops []workloads.Op) {
 	if g.greeting.Life > 0 {
 		g.greeting.Seed = g.greeting.Seed.Of("next life")
 	}
-	g.greeting.Life, g.greeting.Ops = g.greeting.Life+1, ops
+	g.greeting.Life++
+	g.greeting.Ops, _ = json.Marshal(ops) // they are part of a plan, which is JSON
 	g.goIncarnation = goIncarnation{dialers: map[*socket.Socket][]history.Site{}}
 	g.guest.Start()
 }
