@@ -69,7 +69,8 @@ func (r *recorded) noVerdict(c *cobra.Command, reason string, operations int) er
 func (r *recorded) checkTransactions(c *cobra.Command, h *jepsen.ListAppend, asked isolation.Level) error {
 	r.notes = h.Notes
 	operations := len(h.Ops) + len(h.Nemesis)
-	found, err := isolation.Check(&h.Transactions)
+	txns := &isolation.History{Txns: h.Txns, Name: h.Name}
+	found, err := isolation.Check(txns)
 	if repeated := new(isolation.RepeatedAppendError); errors.As(err, &repeated) {
 		return r.noVerdict(c, fmt.Sprintf("lines %d and %d: %v", h.Ops[repeated.First].Line, h.Ops[repeated.Second].Line, err), operations)
 	}
@@ -78,9 +79,9 @@ func (r *recorded) checkTransactions(c *cobra.Command, h *jepsen.ListAppend, ask
 		return r.noVerdict(c, "an operation has no :process, so the order of each session is unknown", operations)
 	}
 	if level.OrdersSessions() {
-		found, _ = isolation.CheckSessions(&h.Transactions, h.Sessions()) // Check has returned any error
+		found, _ = isolation.CheckSessions(txns, h.Sessions()) // Check has returned any error
 	}
-	check := transactions.Recorded{History: &h.Transactions, Origin: func(txn int) (uint64, string) {
+	check := transactions.Recorded{History: txns, Origin: func(txn int) (uint64, string) {
 		return h.Ops[txn].Call, originOf(&h.Ops[txn])
 	}}.Judge(level, found)
 	if h.Untimed && strongest == isolation.StrictSerializable {

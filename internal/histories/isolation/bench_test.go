@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/history/listappend"
+
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
@@ -14,7 +16,7 @@ import (
 // toEDN writes a history as Jepsen does, except that each completion follows its invocation at once. :index has the order.
 func toEDN(h *isolation.History) []byte {
 	var b bytes.Buffer
-	types := map[isolation.Status]string{isolation.Committed: "ok", isolation.Aborted: "fail", isolation.Unknown: "info"}
+	types := map[listappend.Status]string{listappend.Committed: "ok", listappend.Aborted: "fail", listappend.Unknown: "info"}
 	for process, t := range h.Txns {
 		for i, typ := range []string{"invoke", types[t.Status]} {
 			index := []uint64{2 * t.Start, 2*t.End + 1}[i]
@@ -42,7 +44,7 @@ func BenchmarkCheck(b *testing.B) {
 	for b.Loop() {
 		h, err := jepsen.ReadListAppend(text)
 		require.NoError(b, err)
-		r, err := isolation.Check(&h.Transactions)
+		r, err := isolation.Check(&isolation.History{Txns: h.Txns, Name: h.Name})
 		require.NoError(b, err)
 		require.Equal(b, isolation.StrictSerializable, r.Strongest())
 	}

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+
+	"github.com/zoobreak/zoobreak/history/listappend"
 )
 
 // Anomaly is one instance of a type: the first that was met, or the shortest cycle that was found.
@@ -137,13 +139,13 @@ func (c *checker) didRead(n int, read place, cited ...int) string {
 }
 
 func (c *checker) countOverlaps() {
-	var all []*Txn
+	var all []*listappend.Txn
 	for i := range c.Txns {
-		if c.Txns[i].Status == Committed {
+		if c.Txns[i].Status == listappend.Committed {
 			all = append(all, &c.Txns[i])
 		}
 	}
-	slices.SortFunc(all, func(a, b *Txn) int { return cmp.Compare(a.Start, b.Start) })
+	slices.SortFunc(all, func(a, b *listappend.Txn) int { return cmp.Compare(a.Start, b.Start) })
 	c.report.Committed = len(all)
 	var latestEnd uint64
 	for i, t := range all {

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/history/listappend"
+
 	"github.com/stretchr/testify/require"
 )
 
@@ -19,15 +21,15 @@ func parse(txns ...string) *History {
 		return strconv.Itoa(n)
 	}
 	for _, text := range txns {
-		t := Txn{Status: Committed}
+		t := listappend.Txn{Status: listappend.Committed}
 		for _, word := range strings.Fields(text) {
 			switch word {
 			case ">":
 				now++
 			case "!":
-				t.Status = Aborted
+				t.Status = listappend.Aborted
 			case "?":
-				t.Status = Unknown
+				t.Status = listappend.Unknown
 			default:
 				t.Steps = append(t.Steps, parseStep(word))
 			}
@@ -38,8 +40,8 @@ func parse(txns ...string) *History {
 	return h
 }
 
-func parseStep(word string) Step {
-	s := Step{Append: word[1] == '+', Key: int(word[0])}
+func parseStep(word string) listappend.Step {
+	s := listappend.Step{Append: word[1] == '+', Key: int(word[0])}
 	for _, digit := range strings.ReplaceAll(word[2:], ",", "") {
 		if s.Append {
 			s.Value = int(digit - '0')
@@ -147,12 +149,12 @@ func TestWhatIsShortenedStillShowsTheAnomaly(t *testing.T) {
 
 func TestALongTransactionIsNotCopiedForEachRead(t *testing.T) {
 	const reads = 2000
-	txn := Txn{Status: Committed}
+	txn := listappend.Txn{Status: listappend.Committed}
 	for i := range reads {
-		txn.Steps = append(txn.Steps, Step{}, Step{Append: true, Value: i})
+		txn.Steps = append(txn.Steps, listappend.Step{}, listappend.Step{Append: true, Value: i})
 	}
 	allocations := testing.AllocsPerRun(1, func() {
-		r, err := Check(&History{Txns: []Txn{txn}})
+		r, err := Check(&History{Txns: []listappend.Txn{txn}})
 		require.NoError(t, err)
 		require.Equal(t, Internal, r.Anomalies[0].Kind)
 	})

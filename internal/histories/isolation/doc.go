@@ -12,7 +12,7 @@
 //
 // Does not own: files (jepsen), or runs and their findings (transactions).
 //
-// May import: nothing.
+// May import: history/listappend.
 //
 // Start reading at: Check.
 package isolation

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+
+	"github.com/zoobreak/zoobreak/history/listappend"
 )
 
 // Dependency is the kind of an edge from one transaction to another.
@@ -156,7 +158,7 @@ func (b *builder) checkLostUpdate(read place) {
 func (b *builder) addRealTime() {
 	var ended []int32
 	for t := range b.Txns {
-		if b.Txns[t].Status == Committed {
+		if b.Txns[t].Status == listappend.Committed {
 			ended = append(ended, int32(t))
 		}
 	}

@@ -5,35 +5,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/history/listappend"
 )
-
-// Status is what the client knows about a transaction's end.
-type Status uint8
-
-// The statuses.
-const (
-	Unknown Status = iota // it may commit at any time after its start, or never
-	Committed
-	Aborted
-)
-
-// Step appends Value to the list at Key, or reads that list.
-type Step struct {
-	Append     bool
-	Key, Value int
-	List       []int // what was read; ignored unless the transaction is Committed
-}
-
-// Txn is a transaction. If it is Committed, it precedes in real time those whose Start is greater than its End.
-type Txn struct {
-	Status     Status
-	Start, End uint64
-	Steps      []Step
-}
 
 // History is the input of Check.
 type History struct {
-	Txns []Txn
+	Txns []listappend.Txn
 	// Name returns how to print a key or a value. If it is nil, they are printed as numbers.
 	Name func(int) string
 }
@@ -41,7 +19,7 @@ type History struct {
 // place identifies a step.
 type place struct{ txn, step int32 }
 
-func (h *History) at(p place) *Step { return &h.Txns[p.txn].Steps[p.step] }
+func (h *History) at(p place) *listappend.Step { return &h.Txns[p.txn].Steps[p.step] }
 
 func (h *History) name(n int) string {
 	if h.Name == nil {
@@ -77,7 +55,7 @@ const shownSteps = 8
 
 // Describe returns the steps of a transaction, such as "read(4) = [1 2], append(5, 3)". If sorted keys are given, a long
 // transaction's steps on other keys are only counted.
-func (h *History) Describe(t Txn, keys ...int) string {
+func (h *History) Describe(t listappend.Txn, keys ...int) string {
 	var steps []string
 	for _, s := range t.Steps {
 		_, involved := slices.BinarySearch(keys, s.Key)
@@ -85,7 +63,7 @@ func (h *History) Describe(t Txn, keys ...int) string {
 		case len(t.Steps) > shownSteps && len(keys) > 0 && !involved:
 		case s.Append:
 			steps = append(steps, fmt.Sprintf("append(%s, %s)", h.name(s.Key), h.name(s.Value)))
-		case t.Status == Committed:
+		case t.Status == listappend.Committed:
 			steps = append(steps, fmt.Sprintf("read(%s) = %s", h.name(s.Key), h.list(s.List)))
 		default:
 			steps = append(steps, fmt.Sprintf("read(%s)", h.name(s.Key)))

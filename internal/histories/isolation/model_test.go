@@ -3,6 +3,8 @@ package isolation
 import (
 	"math/rand/v2"
 	"slices"
+
+	"github.com/zoobreak/zoobreak/history/listappend"
 )
 
 // database is a correct model of a level. It runs transactions of several clients, one step at a time.
@@ -21,7 +23,7 @@ type database struct {
 type change struct{ key, length int }
 
 type session struct {
-	Txn
+	listappend.Txn
 	done    int           // steps
 	view    map[int]int   // by key: the length of its list in the snapshot
 	pending map[int][]int // its own appends
@@ -48,17 +50,17 @@ func generate(level Level, seed uint64, n, clients, keys, maxLength int) *Histor
 }
 
 func (d *database) begin(maxLength int) *session {
-	s := &session{Txn: Txn{Start: d.now}, view: map[int]int{}, pending: map[int][]int{}}
+	s := &session{Txn: listappend.Txn{Start: d.now}, view: map[int]int{}, pending: map[int][]int{}}
 	for range 1 + d.random.IntN(4) {
 		slot := d.random.IntN(len(d.keys))
 		if len(d.lists[d.keys[slot]]) >= maxLength {
 			d.keys[slot] += len(d.keys)
 		}
 		d.values++
-		s.Steps = append(s.Steps, Step{Append: d.random.IntN(2) == 0, Key: d.keys[slot], Value: d.values})
+		s.Steps = append(s.Steps, listappend.Step{Append: d.random.IntN(2) == 0, Key: d.keys[slot], Value: d.values})
 		s.view[d.keys[slot]] = len(d.lists[d.keys[slot]])
 	}
-	if d.level != StrictSerializable && !slices.ContainsFunc(s.Steps, func(s Step) bool { return s.Append }) {
+	if d.level != StrictSerializable && !slices.ContainsFunc(s.Steps, func(s listappend.Step) bool { return s.Append }) {
 		for _, c := range d.changes[len(d.changes)-d.staleness():] {
 			if length, used := s.view[c.key]; used {
 				s.view[c.key] = min(length, c.length)
@@ -103,15 +105,15 @@ func (d *database) step(s *session) bool {
 }
 
 func (d *database) conflicts(s *session) bool {
-	return d.level != ReadCommitted && len(s.pending) > 0 && slices.ContainsFunc(s.Steps, func(step Step) bool {
+	return d.level != ReadCommitted && len(s.pending) > 0 && slices.ContainsFunc(s.Steps, func(step listappend.Step) bool {
 		return (step.Append || d.level != SnapshotIsolation) && s.view[step.Key] != len(d.lists[step.Key])
 	})
 }
 
 func (d *database) end(s *session, commit bool) {
-	s.Status, s.End = Aborted, d.now
+	s.Status, s.End = listappend.Aborted, d.now
 	if commit {
-		s.Status, d.changes = Committed, append(d.changes, change{key: -1})
+		s.Status, d.changes = listappend.Committed, append(d.changes, change{key: -1})
 	}
 	for _, step := range s.Steps {
 		if d.locks[step.Key] == s {
@@ -123,7 +125,7 @@ func (d *database) end(s *session, commit bool) {
 		}
 	}
 	if d.random.IntN(15) == 0 { // the client gave up at once, long before the outcome
-		s.Status, s.End = Unknown, s.Start
+		s.Status, s.End = listappend.Unknown, s.Start
 	}
 	d.Txns = append(d.Txns, s.Txn)
 }

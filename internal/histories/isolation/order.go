@@ -3,6 +3,8 @@ package isolation
 import (
 	"fmt"
 	"slices"
+
+	"github.com/zoobreak/zoobreak/history/listappend"
 )
 
 // key is the steps on one key, each list in the order of transactions and their steps.
@@ -29,7 +31,7 @@ func (c *checker) groupByKey() (keys []key) {
 	index := map[int]int{}
 	c.keyIndex = index
 	for t, txn := range c.Txns {
-		c.committed[t] = txn.Status == Committed
+		c.committed[t] = txn.Status == listappend.Committed
 		for s, step := range txn.Steps {
 			i, known := index[step.Key]
 			if !known {
@@ -38,7 +40,7 @@ func (c *checker) groupByKey() (keys []key) {
 			}
 			if p := (place{int32(t), int32(s)}); step.Append {
 				keys[i].writes = append(keys[i].writes, write{place: p})
-			} else if txn.Status == Committed {
+			} else if txn.Status == listappend.Committed {
 				keys[i].reads = append(keys[i].reads, p)
 			}
 		}
@@ -63,7 +65,7 @@ func (c *checker) indexWrites(k *key, writers map[int]*write) error {
 	return nil
 }
 
-func (c *checker) aborted(w *write) bool { return c.Txns[w.txn].Status == Aborted }
+func (c *checker) aborted(w *write) bool { return c.Txns[w.txn].Status == listappend.Aborted }
 
 // orderAppends derives the order of a key's appends from its longest read, and checks every read against it.
 func (c *checker) orderAppends(k *key, writers map[int]*write) error {

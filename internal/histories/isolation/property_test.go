@@ -5,13 +5,15 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/history/listappend"
+
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
 
 type lists map[int][]int
 
-func (l lists) after(t Txn) lists {
+func (l lists) after(t listappend.Txn) lists {
 	next := maps.Clone(l)
 	for _, s := range t.Steps {
 		if s.Append {
@@ -22,11 +24,11 @@ func (l lists) after(t Txn) lists {
 }
 
 // fits reports whether a transaction can commit after the last of the states, by the level's operational definition.
-func fits(level Level, t Txn, states []lists) bool {
+func fits(level Level, t listappend.Txn, states []lists) bool {
 	latest := states[len(states)-1]
 	sees := func(snapshot lists, i int) bool {
 		s := t.Steps[i]
-		return s.Append || t.Status != Committed || slices.Equal(s.List, snapshot.after(Txn{Steps: t.Steps[:i]})[s.Key])
+		return s.Append || t.Status != listappend.Committed || slices.Equal(s.List, snapshot.after(listappend.Txn{Steps: t.Steps[:i]})[s.Key])
 	}
 	if level != SnapshotIsolation {
 		states = states[len(states)-1:]
@@ -42,14 +44,14 @@ func fits(level Level, t Txn, states []lists) bool {
 }
 
 // fitsReadCommitted lets each read see any earlier state, or the latest if its transaction has appended to the key.
-func fitsReadCommitted(t Txn, states []lists) bool {
+func fitsReadCommitted(t listappend.Txn, states []lists) bool {
 	for i, s := range t.Steps {
 		from := states
-		if slices.ContainsFunc(t.Steps[:i], func(o Step) bool { return o.Append && o.Key == s.Key }) {
+		if slices.ContainsFunc(t.Steps[:i], func(o listappend.Step) bool { return o.Append && o.Key == s.Key }) {
 			from = states[len(states)-1:]
 		}
-		if !s.Append && t.Status == Committed && !slices.ContainsFunc(from, func(l lists) bool {
-			return slices.Equal(s.List, l.after(Txn{Steps: t.Steps[:i]})[s.Key])
+		if !s.Append && t.Status == listappend.Committed && !slices.ContainsFunc(from, func(l lists) bool {
+			return slices.Equal(s.List, l.after(listappend.Txn{Steps: t.Steps[:i]})[s.Key])
 		}) {
 			return false
 		}
@@ -58,14 +60,14 @@ func fitsReadCommitted(t Txn, states []lists) bool {
 }
 
 // bruteForce tries every order of commits, with and without each transaction of unknown outcome.
-func bruteForce(level Level, left []Txn, states []lists) bool {
-	if !slices.ContainsFunc(left, func(t Txn) bool { return t.Status == Committed }) {
+func bruteForce(level Level, left []listappend.Txn, states []lists) bool {
+	if !slices.ContainsFunc(left, func(t listappend.Txn) bool { return t.Status == listappend.Committed }) {
 		return true
 	}
 	for i, t := range left {
-		early := level == StrictSerializable && slices.ContainsFunc(left, func(o Txn) bool { return o.Status == Committed && o.End < t.Start })
+		early := level == StrictSerializable && slices.ContainsFunc(left, func(o listappend.Txn) bool { return o.Status == listappend.Committed && o.End < t.Start })
 		ok := level == ReadCommitted && fitsReadCommitted(t, states) || level != ReadCommitted && fits(level, t, states)
-		if t.Status != Aborted && !early && ok &&
+		if t.Status != listappend.Aborted && !early && ok &&
 			bruteForce(level, slices.Delete(slices.Clone(left), i, i+1), append(slices.Clip(states), states[len(states)-1].after(t))) {
 			return true
 		}
@@ -77,19 +79,19 @@ func bruteForce(level Level, left []Txn, states []lists) bool {
 func drawHistory(t *rapid.T) *History {
 	h, value := &History{}, 0
 	for range rapid.IntRange(1, 6).Draw(t, "transactions") {
-		txn := Txn{Status: rapid.SampledFrom([]Status{Committed, Committed, Committed, Committed, Committed, Unknown, Aborted}).Draw(t, "status")}
+		txn := listappend.Txn{Status: rapid.SampledFrom([]listappend.Status{listappend.Committed, listappend.Committed, listappend.Committed, listappend.Committed, listappend.Committed, listappend.Unknown, listappend.Aborted}).Draw(t, "status")}
 		txn.Start = rapid.Uint64Range(0, 6).Draw(t, "start")
 		txn.End = txn.Start + rapid.Uint64Range(0, 6).Draw(t, "length")
 		for range rapid.IntRange(1, 3).Draw(t, "steps") {
 			value++
-			txn.Steps = append(txn.Steps, Step{Append: rapid.Bool().Draw(t, "append"), Key: rapid.IntRange(0, 2).Draw(t, "key"), Value: value})
+			txn.Steps = append(txn.Steps, listappend.Step{Append: rapid.Bool().Draw(t, "append"), Key: rapid.IntRange(0, 2).Draw(t, "key"), Value: value})
 		}
 		h.Txns = append(h.Txns, txn)
 	}
 	states := []lists{{}}
 	for _, txn := range h.Txns {
 		from := states[len(states)-1]
-		if txn.Status == Committed || rapid.IntRange(0, 3).Draw(t, "applied") == 3 {
+		if txn.Status == listappend.Committed || rapid.IntRange(0, 3).Draw(t, "applied") == 3 {
 			states = append(states, from.after(txn))
 		}
 	}
@@ -99,7 +101,7 @@ func drawHistory(t *rapid.T) *History {
 	return h
 }
 
-func drawReads(t *rapid.T, txn Txn, states []lists) {
+func drawReads(t *rapid.T, txn listappend.Txn, states []lists) {
 	snapshot := rapid.SampledFrom(states).Draw(t, "snapshot")
 	for i := range txn.Steps {
 		if txn.Steps[i].Append {
@@ -113,7 +115,7 @@ func drawReads(t *rapid.T, txn Txn, states []lists) {
 		if own := slices.IndexFunc(list, func(v int) bool { return v >= txn.Steps[0].Value && v <= txn.Steps[len(txn.Steps)-1].Value }); own >= 0 {
 			list = list[:own]
 		}
-		list = lists{txn.Steps[i].Key: list}.after(Txn{Steps: txn.Steps[:i]})[txn.Steps[i].Key]
+		list = lists{txn.Steps[i].Key: list}.after(listappend.Txn{Steps: txn.Steps[:i]})[txn.Steps[i].Key]
 		if oddity == 7 && len(list) > 0 {
 			list = rapid.SliceOfN(rapid.SampledFrom(states[len(states)-1].after(txn).after(txn)[txn.Steps[i].Key]), 0, 3).Draw(t, "garbled")
 		}
@@ -127,13 +129,13 @@ func orderIsKnown(h *History) bool {
 	for _, t := range h.Txns {
 		for _, s := range t.Steps {
 			for _, v := range s.List {
-				seen[v] = seen[v] || t.Status == Committed
+				seen[v] = seen[v] || t.Status == listappend.Committed
 			}
 		}
 	}
 	for i, t := range h.Txns {
 		for _, s := range t.Steps {
-			if s.Append && t.Status != Aborted && !seen[s.Value] {
+			if s.Append && t.Status != listappend.Aborted && !seen[s.Value] {
 				if other, found := unseenBy[s.Key]; found && other != i {
 					return false
 				}

@@ -1,5 +1,7 @@
 package isolation
 
+import "github.com/zoobreak/zoobreak/history/listappend"
+
 // The levels of Daudjee and Salem (Lazy Database Replication with Snapshot Isolation, 2006), under Elle's names. They are no
 // part of Levels, because they do not fit into its chain.
 const (
@@ -47,7 +49,7 @@ func (b *builder) addSessions() {
 		if junction, found := latest[session]; found && b.committed[t] {
 			b.link(junction, txn, onward)
 		}
-		if b.Txns[t].Status == Committed {
+		if b.Txns[t].Status == listappend.Committed {
 			latest[session] = b.newJunction()
 			b.link(txn, latest[session], Session)
 		}

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/history/listappend"
+
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 )
@@ -22,16 +24,16 @@ func TestASessionMustSeeItsOwnAppends(t *testing.T) {
 
 // hasOrder is bruteForce where a transaction's snapshot must have the commits of those that precede it. Done has the
 // transaction that led to each state after the first.
-func hasOrder(level Level, txns []Txn, precedes func(a, b int) bool, done []int, states []lists) bool {
+func hasOrder(level Level, txns []listappend.Txn, precedes func(a, b int) bool, done []int, states []lists) bool {
 	finished := true
 	for i, t := range txns {
-		if slices.Contains(done, i) || t.Status == Aborted {
+		if slices.Contains(done, i) || t.Status == listappend.Aborted {
 			continue
 		}
-		finished = finished && t.Status != Committed
+		finished = finished && t.Status != listappend.Committed
 		oldest, ready := 0, true
 		for k := range txns {
-			if txns[k].Status == Committed && precedes(k, i) {
+			if txns[k].Status == listappend.Committed && precedes(k, i) {
 				oldest, ready = max(oldest, slices.Index(done, k)+1), ready && slices.Contains(done, k)
 			}
 		}

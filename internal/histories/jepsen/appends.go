@@ -7,14 +7,16 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/zoobreak/zoobreak/internal/histories/isolation"
+	"github.com/zoobreak/zoobreak/history/listappend"
+
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 )
 
 // ListAppend is a history of Elle's list-append workload.
 type ListAppend struct {
-	*History                       // its operations have no values
-	Transactions isolation.History // one for each of Ops
+	*History                  // its operations have no values
+	Txns     []listappend.Txn // one for each of Ops
+	Name     func(int) string // of a key or a value
 	// Untimed says that the file has only completions, so that no transaction is known to precede another.
 	Untimed bool
 	// Unnamed says that an operation has no :process, so that its session is not known.
@@ -75,9 +77,9 @@ func ReadListAppend(file []byte) (*ListAppend, error) {
 	if err := h.otherWorkload(r.appended); err != nil {
 		return nil, err
 	}
-	h.Transactions = isolation.History{Txns: make([]isolation.Txn, len(h.Ops)), Name: r.name}
+	h.Txns, h.Name = make([]listappend.Txn, len(h.Ops)), r.name
 	for i := range h.Ops {
-		if h.Transactions.Txns[i], err = h.transaction(&h.Ops[i]); err != nil {
+		if h.Txns[i], err = h.transaction(&h.Ops[i]); err != nil {
 			return nil, err
 		}
 	}
@@ -108,16 +110,16 @@ func (h *ListAppend) skipValueless() {
 	}
 }
 
-func (h *ListAppend) transaction(op *Op) (isolation.Txn, error) {
-	t := isolation.Txn{Steps: op.invoked}
+func (h *ListAppend) transaction(op *Op) (listappend.Txn, error) {
+	t := listappend.Txn{Steps: op.invoked}
 	if !h.Untimed {
 		t.Start, t.End = op.From, op.To
 	}
 	switch op.Outcome {
 	case OK:
-		t.Status, t.Steps = isolation.Committed, op.completed
+		t.Status, t.Steps = listappend.Committed, op.completed
 	case Fail:
-		t.Status = isolation.Aborted
+		t.Status = listappend.Aborted
 	}
 	if t.Steps == nil && op.Outcome != OK {
 		t.Steps = op.completed
@@ -125,7 +127,7 @@ func (h *ListAppend) transaction(op *Op) (isolation.Txn, error) {
 	switch {
 	case op.invoked == nil || slices.EqualFunc(op.invoked, op.completed, alike):
 	case op.Outcome != OK && !op.hasForeignAppend(): // it may list only the steps that it got to
-	case op.completed == nil && !slices.ContainsFunc(op.invoked, func(s isolation.Step) bool { return !s.Append }):
+	case op.completed == nil && !slices.ContainsFunc(op.invoked, func(s listappend.Step) bool { return !s.Append }):
 		t.Steps = op.invoked // it has no result to report
 	default:
 		return t, errorAt(int32(op.ReturnLine), "the %s of process %s does not have the steps of its :invoke of line %d", op.Outcome, op.Process, op.Line)
@@ -134,7 +136,7 @@ func (h *ListAppend) transaction(op *Op) (isolation.Txn, error) {
 }
 
 // alike compares steps without their results.
-func alike(a, b isolation.Step) bool {
+func alike(a, b listappend.Step) bool {
 	return a.Append == b.Append && a.Key == b.Key && a.Value == b.Value
 }
 
@@ -146,7 +148,7 @@ func (op *Op) hasForeignAppend() bool {
 			invoked[[2]int{s.Key, s.Value}] = true
 		}
 	}
-	return slices.ContainsFunc(op.completed, func(s isolation.Step) bool { return s.Append && !invoked[[2]int{s.Key, s.Value}] })
+	return slices.ContainsFunc(op.completed, func(s listappend.Step) bool { return s.Append && !invoked[[2]int{s.Key, s.Value}] })
 }
 
 // Sessions returns the process of each transaction.
@@ -237,18 +239,18 @@ func (r *appendReader) convert(e *event) {
 	if r == nil || !ok {
 		return
 	}
-	steps := make([]isolation.Step, len(items))
+	steps := make([]listappend.Step, len(items))
 	for i, item := range items {
 		if steps[i], ok = r.step(item, e.typ == OK); !ok {
 			return
 		}
 	}
 	e.steps, e.value = steps, Nil
-	r.appended = r.appended || slices.ContainsFunc(steps, func(s isolation.Step) bool { return s.Append })
+	r.appended = r.appended || slices.ContainsFunc(steps, func(s listappend.Step) bool { return s.Append })
 }
 
 // step converts a micro-operation. A read of nil is one of the empty list.
-func (r *appendReader) step(v Value, hasResult bool) (s isolation.Step, ok bool) {
+func (r *appendReader) step(v Value, hasResult bool) (s listappend.Step, ok bool) {
 	m, ok := MicroOpOf(v)
 	if !ok || m.F == "w" || m.F == "write" {
 		return s, false

@@ -4,12 +4,14 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/internal/histories/isolation"
+
 	"github.com/stretchr/testify/require"
 )
 
 func described(h *ListAppend) (all []string) {
-	for _, t := range h.Transactions.Txns {
-		all = append(all, fmt.Sprintf("%s %d-%d %s", [...]string{"?", "ok", "fail"}[t.Status], t.Start, t.End, h.Transactions.Describe(t)))
+	for _, t := range h.Txns {
+		all = append(all, fmt.Sprintf("%s %d-%d %s", [...]string{"?", "ok", "fail"}[t.Status], t.Start, t.End, (&isolation.History{Name: h.Name}).Describe(t)))
 	}
 	return all
 }

@@ -6,7 +6,7 @@
 //
 // Does not own: what an operation means (jepsen/models), or conversion to our own history (history/edn).
 //
-// May import: internal/lib/textfile, internal/histories/isolation.
+// May import: internal/lib/textfile, history/listappend.
 //
 // Start reading at: Read.
 package jepsen

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/isolation"
+	"github.com/zoobreak/zoobreak/history/listappend"
 )
 
 // Type is the :type of an event.
@@ -33,9 +33,9 @@ type event struct {
 	unnamed bool   // the record has no :process
 	f       string // without the colon
 	value   Value
-	steps   []isolation.Step // in the place of the value, if that is a transaction and an appendReader has read it
-	key     *Value           // the :key field
-	final   bool             // :final? true
+	steps   []listappend.Step // in the place of the value, if that is a transaction and an appendReader has read it
+	key     *Value            // the :key field
+	final   bool              // :final? true
 	err     string
 	index   int64 // negative if absent
 	time    int64

@@ -7,7 +7,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/zoobreak/zoobreak/internal/histories/isolation"
+	"github.com/zoobreak/zoobreak/history/listappend"
+
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 )
 
@@ -33,7 +34,7 @@ type Op struct {
 	// Operation a precedes b if a.To < b.From.
 	From, To uint64
 
-	invoked, completed []isolation.Step // see event.steps
+	invoked, completed []listappend.Step // see event.steps
 }
 
 // String describes the operation for a message.

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history/listappend"
+
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -79,8 +81,8 @@ func runOf(l *history.Log) (*run, error) {
 	return r, nil
 }
 
-func transactionOf(op *history.Op) (isolation.Txn, error) {
-	t := isolation.Txn{Start: op.Call, End: op.Return}
+func transactionOf(op *history.Op) (listappend.Txn, error) {
+	t := listappend.Txn{Start: op.Call, End: op.Return}
 	var steps []Step
 	if err := op.Args.Decode(&steps); err != nil {
 		return t, err
@@ -88,9 +90,9 @@ func transactionOf(op *history.Op) (isolation.Txn, error) {
 	lists := make([][]int, Reads(steps))
 	switch op.Status {
 	case history.Fail:
-		t.Status = isolation.Aborted
+		t.Status = listappend.Aborted
 	case history.OK:
-		t.Status = isolation.Committed
+		t.Status = listappend.Committed
 		if err := op.Result.Decode(&lists); err != nil || len(lists) != Reads(steps) {
 			return t, cmp.Or(err, fmt.Errorf("it has %d reads and %d results", Reads(steps), len(lists)))
 		}
@@ -98,9 +100,9 @@ func transactionOf(op *history.Op) (isolation.Txn, error) {
 	for _, s := range steps {
 		switch s.Op {
 		case Append:
-			t.Steps = append(t.Steps, isolation.Step{Append: true, Key: s.Key, Value: s.Value})
+			t.Steps = append(t.Steps, listappend.Step{Append: true, Key: s.Key, Value: s.Value})
 		case Read:
-			t.Steps, lists = append(t.Steps, isolation.Step{Key: s.Key, List: lists[0]}), lists[1:]
+			t.Steps, lists = append(t.Steps, listappend.Step{Key: s.Key, List: lists[0]}), lists[1:]
 		}
 	}
 	return t, nil
@@ -108,8 +110,8 @@ func transactionOf(op *history.Op) (isolation.Txn, error) {
 
 // misfit says why the anomalies of a run would tell more about its driver than about the system, or returns "".
 func (r *run) misfit(found *isolation.Report) string {
-	hasValue := func(t isolation.Txn) bool {
-		return slices.ContainsFunc(t.Steps, func(s isolation.Step) bool { return len(s.List) > 0 })
+	hasValue := func(t listappend.Txn) bool {
+		return slices.ContainsFunc(t.Steps, func(s listappend.Step) bool { return len(s.List) > 0 })
 	}
 	switch {
 	case found.Committed == 0:
@@ -126,7 +128,7 @@ func (r *run) lostAppends() (f outcome.Finding, found bool) {
 	lastRead, seen := map[int]int{}, map[[2]int]bool{}
 	for i, t := range r.Txns {
 		for _, s := range t.Steps {
-			if r.recovered && r.ops[i].Name == opname.FinalTxn && t.Status == isolation.Committed {
+			if r.recovered && r.ops[i].Name == opname.FinalTxn && t.Status == listappend.Committed {
 				lastRead[s.Key] = i
 				for _, v := range s.List {
 					seen[[2]int{s.Key, v}] = true
@@ -134,11 +136,11 @@ func (r *run) lostAppends() (f outcome.Finding, found bool) {
 			}
 		}
 	}
-	lost, writer, first := 0, 0, isolation.Step{}
+	lost, writer, first := 0, 0, listappend.Step{}
 	for i, t := range r.Txns {
 		for _, s := range t.Steps {
 			read, isRead := lastRead[s.Key]
-			if !s.Append || t.Status != isolation.Committed || !isRead || t.End > r.Txns[read].Start || seen[[2]int{s.Key, s.Value}] {
+			if !s.Append || t.Status != listappend.Committed || !isRead || t.End > r.Txns[read].Start || seen[[2]int{s.Key, s.Value}] {
 				continue
 			}
 			if lost++; lost == 1 {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history/listappend"
+
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
 	"github.com/zoobreak/zoobreak/internal/histories/opname"
@@ -66,7 +68,7 @@ func shapeOf(t isolation.Type) string {
 	return "in committed transactions"
 }
 
-var endings = [...]string{isolation.Unknown: "outcome unknown", isolation.Committed: "committed", isolation.Aborted: "aborted"}
+var endings = [...]string{listappend.Unknown: "outcome unknown", listappend.Committed: "committed", listappend.Aborted: "aborted"}
 
 func (h Recorded) finding(rule Rule, shape string, a isolation.Anomaly) outcome.Finding {
 	f := outcome.Finding{Checker: rule.Checker, Rule: rule.ID, Class: rule.Class, Signature: rule.ID + ": " + shape, Quote: rule.Quote, Message: a.Summary}
@@ -74,7 +76,7 @@ func (h Recorded) finding(rule Rule, shape string, a isolation.Anomaly) outcome.
 	for i, txn := range a.Txns {
 		call, origin := h.Origin(txn)
 		ending := endings[h.Txns[txn].Status]
-		if a.Edges != nil && h.Txns[txn].Status == isolation.Unknown {
+		if a.Edges != nil && h.Txns[txn].Status == listappend.Unknown {
 			ending += ", but a read has seen it"
 		}
 		t := outcome.Transaction{Call: call, Origin: origin + ", " + ending, Steps: h.Describe(h.Txns[txn], keys...)}
