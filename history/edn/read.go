@@ -108,7 +108,7 @@ func convert(from *jepsen.Op, client int) (history.Op, error) {
 	case CompareAndSet:
 		before, after, isPair := from.Arg.Pair()
 		if !isPair {
-			return op, &SyntaxError{Line: from.Line, Text: "expected :value [OLD NEW] of :cas, found " + from.Arg.Short()}
+			return op, &jepsen.SyntaxError{Line: from.Line, Text: "expected :value [OLD NEW] of :cas, found " + from.Arg.Short()}
 		}
 		op.Text = before.Canonical() + " -> " + after.Canonical()
 	case RegisterWrite:
