@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
-	"github.com/zoobreak/zoobreak/internal/cli/self"
+	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
+	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/sim/exact/overlay"
 )
 

@@ -15,8 +15,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
-	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
 	"github.com/zoobreak/zoobreak/internal/host/container/store"
+	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"

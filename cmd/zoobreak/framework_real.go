@@ -7,9 +7,9 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
-	"github.com/zoobreak/zoobreak/internal/cli/self"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/internal/realrun"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"

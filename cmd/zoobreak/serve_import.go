@@ -6,7 +6,7 @@ import (
 	"os"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/zkdata"
 	"github.com/zoobreak/zoobreak/server"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
-	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"

@@ -2,7 +2,7 @@
 //
 // Owns: which characters are safe to print, and a printf and a writer that apply that rule.
 //
-// Does not own: escaping for HTML, Markdown or diagrams (reports), or quoting for a shell (internal/cli/cmdline).
+// Does not own: escaping for HTML, Markdown or diagrams (reports), or quoting for a shell (internal/lib/cmdline).
 //
 // May import: nothing of this project.
 //

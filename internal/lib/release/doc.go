@@ -3,7 +3,7 @@
 // Owns: the variables that the linker sets. They take precedence over the build information of the go command, which
 // has no version unless it sees a repository.
 //
-// Does not own: the version of any other build (internal/cli/self).
+// Does not own: the version of any other build (internal/lib/self).
 //
 // May import: nothing.
 //

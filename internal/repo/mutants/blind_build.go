@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
-	"github.com/zoobreak/zoobreak/internal/cli/self"
+	"github.com/zoobreak/zoobreak/internal/lib/self"
 )
 
 // overlayEnv names the overlay file, and makes this program a wrapper for go build -toolexec.

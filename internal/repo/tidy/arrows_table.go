@@ -337,7 +337,7 @@ var simulationArrows = []Arrow{
 	{"scenarios/spec", to("internal/lib/memlimit"), "refuses a file that does not fit into memory"},
 	{"internal/host/container/compose", to("internal/lib/memlimit"), "refuses a file that does not fit into memory"},
 	{"cmd/zoobreak", to("internal/lib/lifeline"), "the go commands that it runs end with it"},
-	{"internal/cli/self", to("internal/lib/lifeline"), "a build ends with the program that needs it"},
+	{"internal/lib/self", to("internal/lib/lifeline"), "a build ends with the program that needs it"},
 	{"scenarios/worker", to("internal/lib/lifeline"), "workers end with their pool's process"},
 	{"internal/host/trap/child", to("internal/lib/lifeline"), "real processes end with their worker"},
 	{"internal/host/trap/program", to("internal/lib/lifeline"), "the JVM that dumps an archive ends with its worker"},

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/cli/self"
+	"github.com/zoobreak/zoobreak/internal/lib/self"
 )
 
 // Copy returns the calling program, whose package main this is, built by the toolchain from

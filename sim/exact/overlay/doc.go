@@ -7,7 +7,7 @@
 //
 // Does not own: what a program asks of the patched runtime (sim/exact).
 //
-// May import: sim/exact, internal/cli/self. It is outside the pure zone: it reads files and runs the go command.
+// May import: sim/exact, internal/lib/self. It is outside the pure zone: it reads files and runs the go command.
 //
 // Start reading at: Prepare.
 //

@@ -5,7 +5,7 @@
 //
 // Does not own: plans (scenarios/campaign), or what a test does with them (zootest).
 //
-// May import: scenarios/campaign, internal/cli/cmdline, internal/cli/self. It starts the go command and writes files, so it lies outside the pure zone.
+// May import: scenarios/campaign, internal/lib/cmdline, internal/lib/self. It starts the go command and writes files, so it lies outside the pure zone.
 //
 // Start reading at: Find; for built-in scenarios, ExportBuiltIn.
 package usertest

@@ -2,7 +2,7 @@
 //
 // Owns: commands as values, POSIX shell quoting, and the flags of go test that decide how a test is built.
 //
-// Does not own: how the user starts zoobreak (internal/cli/self), or running anything.
+// Does not own: how the user starts zoobreak (internal/lib/self), or running anything.
 //
 // May import: nothing of this project.
 //

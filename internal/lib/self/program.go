@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 )
 
 // The import paths of the module and of its command.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"github.com/zoobreak/zoobreak/internal/cli/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 )
 
 // InContainer returns the advice for a host without the simulator: the command that runs a line of shell in the current
