@@ -7,8 +7,8 @@ import (
 	"strconv"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // Noise keys what a plan does not name: latencies, what a crash leaves, guests' randomness.

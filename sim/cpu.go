@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/net"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // item is one event on its way to a Server. It is a value, because most are handled at once

@@ -8,7 +8,7 @@
 //
 // Does not own: any service, the drawing of faults (sim/fault), or the running of guests (sim/guest, internal/host/trap).
 //
-// May import: the simulated implementations of net, disk and clock; sim/kernel, sim/fault, history, the parts of
+// May import: the simulated implementations of net, disk and clock; clock/kernel, sim/fault, history, the parts of
 // internal/host/machine, internal/lib/rng; internal/defaults, internal/histories/recorded. Never node: the built-in servers
 // enter as any other service does.
 //

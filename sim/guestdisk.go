@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // guestDisk is the disk of a guest's machine.

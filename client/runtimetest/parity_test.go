@@ -9,8 +9,8 @@ import (
 	"github.com/zoobreak/zoobreak/client/realtime"
 	"github.com/zoobreak/zoobreak/client/runtimetest"
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 	"github.com/zoobreak/zoobreak/sim/proc"
 )
 

@@ -6,7 +6,7 @@
 //
 // Does not own: virtual time, which is the kernel's.
 //
-// May import: clock, sim/kernel.
+// May import: clock, clock/kernel.
 //
 // Start reading at: Clock, then line, then faults.go.
 package simclock

@@ -2,7 +2,7 @@ package simclock
 
 import (
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/sim/kernel"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 )
 
 // Start is the calendar time of instant 0 on a host without skew: 2026-01-01T00:00:00Z.

@@ -7,8 +7,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/clock/simclock"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 func start() (*kernel.Kernel, *simclock.Clock, *[]clock.Instant) {

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/disktest"
 	"github.com/zoobreak/zoobreak/disk/osdisk"
@@ -23,7 +24,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/guest"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // The disk of guests runs the suite under osdisk, which makes the same system calls on it as on a real one.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/disk"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // Owner receives completions. A nil owner is a disk without a process.

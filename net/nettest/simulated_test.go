@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/nettest"
 	"github.com/zoobreak/zoobreak/net/simnet"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 func TestSimulated(t *testing.T) { nettest.Run(t, simulatedWorld) }

@@ -3,7 +3,7 @@ package simnet
 import (
 	"fmt"
 
-	"github.com/zoobreak/zoobreak/sim/kernel"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 )
 
 // Describe implements kernel.Describer.

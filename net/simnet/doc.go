@@ -8,7 +8,7 @@
 //
 // Does not own: when faults happen (sim/fault), or what the bytes mean.
 //
-// May import: net, clock, sim/kernel, internal/lib/rng.
+// May import: net, clock, clock/kernel, internal/lib/rng.
 //
 // Start reading at: Net, then Host.Send and Net.Fire; hold.go is what waits and for how long.
 package simnet

@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // onDisk is a server alone in its ensemble, on the disk of the simulated world.

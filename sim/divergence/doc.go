@@ -6,7 +6,7 @@
 // Does not own: executing the runs, in which process or how often. It is handed two
 // functions that do.
 //
-// May import: sim/kernel, history, history/outcome (plain results), internal/lib/rng.
+// May import: clock/kernel, history, history/outcome (plain results), internal/lib/rng.
 //
 // Start reading at: Find.
 package divergence

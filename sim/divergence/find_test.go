@@ -10,9 +10,9 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/sim/divergence"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // clockwork fires an event every nanosecond, up to a number of them, and may be made to

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // Window is the events of a run that are looked at, by number, both included.

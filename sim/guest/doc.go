@@ -14,11 +14,11 @@
 // Owns: the bubble and its virtual time, the inbox, Process, the teardown and the census of leaks, and the watchdog
 // that explains why virtual time cannot pass.
 //
-// Does not own: the events (sim/kernel), the bytes in flight (net/simnet), the state of a host (internal/host/machine),
+// Does not own: the events (clock/kernel), the bytes in flight (net/simnet), the state of a host (internal/host/machine),
 // faults, or any check.
 //
 // May import: internal/host/machine and its parts, internal/host/guestfs, clock, clock/simclock, net, net/simnet, history,
-// history/tap, sim/kernel, sim/resource, sim/exact, internal/lib/rng; wire in zookeeper.go; internal/histories/factkind. It is
+// history/tap, clock/kernel, sim/resource, sim/exact, internal/lib/rng; wire in zookeeper.go; internal/histories/factkind. It is
 // outside the pure zone.
 //
 // Start reading at: Process, then request.go, then Bubble.Settle.

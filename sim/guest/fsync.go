@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/sim/kernel"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 )
 
 // syncRequest asks the kernel for an event when a sync has taken its time.

@@ -1,6 +1,6 @@
 package proc
 
-import "github.com/zoobreak/zoobreak/sim/kernel"
+import "github.com/zoobreak/zoobreak/clock/kernel"
 
 // Waiting implements kernel.Waiter: what the tasks wait for, in the order of spawning.
 func (rt *Runtime) Waiting() (all []kernel.Wait) {

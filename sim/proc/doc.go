@@ -8,7 +8,7 @@
 // Does not own: the interface that programs are written against (client), or what a call
 // of a client library does: that completes a client.Call from its own events.
 //
-// May import: client, sim/kernel, clock, internal/lib/rng, internal/lib/fifo.
+// May import: client, clock/kernel, clock, internal/lib/rng, internal/lib/fifo.
 //
 // Start reading at: Runtime, then Task.park, then Machine.
 package proc

@@ -10,9 +10,9 @@
 // next. The parts are socket (TCP, UDP, unix sockets, names), fs (files), memfile (mapped files),
 // procfs (/proc, /sys, /etc) and record (output and declarations, into the history).
 //
-// Does not own: the bytes in flight (net/simnet), events (sim/kernel), faults (sim), or any service.
+// Does not own: the bytes in flight (net/simnet), events (clock/kernel), faults (sim), or any service.
 //
-// May import: its parts, net, net/simnet, sim/kernel, sim/resource, internal/lib/rng.
+// May import: its parts, net, net/simnet, clock/kernel, sim/resource, internal/lib/rng.
 //
 // Start reading at: Machine.
 package machine

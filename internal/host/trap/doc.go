@@ -13,7 +13,7 @@
 // Does not own: sockets, files, /proc and the history (internal/host/machine), the syntax of declarations (lines), or what a
 // command means (program).
 //
-// May import: internal/host/abi, its own subpackages, internal/host/machine and its parts, clock, clock/simclock, net, history, sim/kernel,
+// May import: internal/host/abi, its own subpackages, internal/host/machine and its parts, clock, clock/simclock, net, history, clock/kernel,
 // sim/fault, sim/resource, internal/lib/rng; internal/histories/recorded. It is outside the pure zone, because it runs real
 // processes.
 //

@@ -33,7 +33,7 @@ func (f File) IsTest() bool { return strings.HasSuffix(f.Name, "_test.go") }
 
 // Package is one package of the repository.
 type Package struct {
-	Path    string   // relative to the module: "sim/kernel"
+	Path    string   // relative to the module: "clock/kernel"
 	Imports []string // full import paths, of the package itself, not of its tests
 	Deps    []string // Imports, and theirs, and so on
 	Modules []string // third-party modules among Deps

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // Run is what the clients of one run share.

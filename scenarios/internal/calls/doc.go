@@ -15,7 +15,7 @@
 // framing of replies (internal/traffic/protocol).
 //
 // May import: clock, internal/histories/workload, internal/host/machine/cpu, internal/host/machine/socket,
-// internal/traffic/protocol, sim/kernel.
+// internal/traffic/protocol, clock/kernel.
 //
 // Start reading at: Client.Call, then redis.go.
 package calls

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 func (d *Deployment) addSupervisor() {

@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 func TestAWarmUpUsesOneDriverAndStopsAtAFailure(t *testing.T) {

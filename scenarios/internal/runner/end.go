@@ -3,11 +3,11 @@ package runner
 import (
 	"errors"
 
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/guest"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // end records what only this process can see of the run's end. Err is why the run could not go on, if so.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/sim/kernel"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 )
 
 // Core does the tasks of one host in the order of their arrival. It outlives the host's incarnations.

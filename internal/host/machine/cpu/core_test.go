@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/sim/kernel"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 )
 
 func TestTasksQueueUntilTheLastFaultEnds(t *testing.T) {

@@ -8,7 +8,7 @@
 //
 // Does not own: which calls are tasks, and how their callers wait (sim/guest, internal/host/trap).
 //
-// May import: sim/kernel.
+// May import: clock/kernel.
 //
 // Start reading at: Core.Submit.
 package cpu

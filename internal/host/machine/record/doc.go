@@ -8,7 +8,7 @@
 // Does not own: how a program waits (sim/guest blocks a goroutine, internal/host/trap a thread), the
 // syntax of printed declarations, or any check of what was recorded.
 //
-// May import: clock, net, history, wire (for the types of history's fields), sim/kernel, sim/resource, internal/lib/rng;
+// May import: clock, net, history, wire (for the types of history's fields), clock/kernel, sim/resource, internal/lib/rng;
 // internal/histories/factkind.
 //
 // Start reading at: Recorder, then Request.

@@ -8,7 +8,7 @@
 //
 // Does not own: latency, loss and partitions (net/simnet), descriptors, blocking or SIGPIPE (the front ends).
 //
-// May import: net, net/simnet, clock, sim/kernel, internal/lib/fifo, internal/lib/rng.
+// May import: net, net/simnet, clock, clock/kernel, internal/lib/fifo, internal/lib/rng.
 //
 // Start reading at: Stack, then Socket.Send and Socket.Flush.
 package socket

@@ -2,7 +2,7 @@ package socket
 
 import (
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/sim/kernel"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 )
 
 // Probe sends the keep-alive and window probes that are due, and returns when to call it again.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // Config describes a Stack. Only Host and Kernel are required.

@@ -5,9 +5,9 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/net/simnet"
-	"github.com/zoobreak/zoobreak/sim/kernel"
 )
 
 // world is a network of hosts with stacks.

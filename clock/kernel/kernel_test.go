@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/sim/kernel"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 )
 
 // recorder is an actor that remembers what fired, and may schedule more.

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/sim/kernel"
+	"github.com/zoobreak/zoobreak/clock/kernel"
 )
 
 // Each kernel has events 0 to 9 at the instants 0 to 90, and stops after the one wanted.
