@@ -4,11 +4,11 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/host/crashmodel"
+	"github.com/zoobreak/zoobreak/disk/crashmodel"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 )
 
-// PowerOff leaves what a real disk may leave, by the rules of internal/host/crashmodel. The choice is keyed, so that a
+// PowerOff leaves what a real disk may leave, by the rules of disk/crashmodel. The choice is keyed, so that a
 // replay makes the same one. It returns how many changes of names and bytes were lost.
 func (d *Disk) PowerOff(key rng.Key) (lost int) {
 	d.Kill()

@@ -6,7 +6,7 @@
 //
 // Does not own: when a crash or a fault happens (sim/fault), or what the files mean.
 //
-// May import: disk, clock, clock/kernel, internal/host/crashmodel, internal/lib/rng.
+// May import: disk, clock, clock/kernel, disk/crashmodel, internal/lib/rng.
 //
 // Start reading at: Disk and Fire, then crash.go for what survives.
 package simdisk

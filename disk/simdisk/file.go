@@ -3,7 +3,7 @@ package simdisk
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/host/crashmodel"
+	"github.com/zoobreak/zoobreak/disk/crashmodel"
 )
 
 // file is what a name refers to; renaming moves the name, not the file. The process sees data, which

@@ -11,8 +11,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/disk"
+	"github.com/zoobreak/zoobreak/disk/crashmodel"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
-	"github.com/zoobreak/zoobreak/internal/host/crashmodel"
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 )

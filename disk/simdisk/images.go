@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/host/crashmodel"
+	"github.com/zoobreak/zoobreak/disk/crashmodel"
 )
 
 // Image is the files of a disk and their bytes as one comparable value: a line for each

@@ -7,7 +7,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/host/crashmodel"
+	"github.com/zoobreak/zoobreak/disk/crashmodel"
 )
 
 const (

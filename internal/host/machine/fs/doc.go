@@ -1,5 +1,5 @@
 // Package fs is the file system of a simulated host: Linux's semantics in memory, with the losses of a
-// power failure as internal/host/crashmodel and the Mode define them.
+// power failure as disk/crashmodel and the Mode define them.
 //
 // Every call returns at once. A call that would block is split (BeginSync, then Sync.Finish) or fails with
 // EAGAIN (locks), and the front end waits. Flags have the values of Linux, so a front end passes them through.
@@ -13,7 +13,7 @@
 // Does not own: system calls and descriptors (internal/host/guestfs, internal/host/trap), the memory behind mappings
 // (internal/host/machine/memfile), or when a fault happens (sim).
 //
-// May import: clock, history, internal/engine, internal/host/crashmodel, internal/lib/rng.
+// May import: clock, history, internal/engine, disk/crashmodel, internal/lib/rng.
 //
 // Start reading at: Disk, then Mount and File.
 package fs

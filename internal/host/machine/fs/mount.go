@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/host/crashmodel"
+	"github.com/zoobreak/zoobreak/disk/crashmodel"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/disk/crashmodel"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/crashmodel"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 )
 
