@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
+	"github.com/zoobreak/zoobreak/net/pcapng"
 )
 
 // OutputDir is where the directory of a finding has the output of its real processes, and their log files.

@@ -2,9 +2,9 @@ package reports
 
 import (
 	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/traffic/capture"
-	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/net/capture"
+	"github.com/zoobreak/zoobreak/net/pcapng"
 )
 
 // decodedTraffic is the capture of a run with its calls. Each format needs them, and decoding costs more than all the rest of a

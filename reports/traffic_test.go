@@ -12,8 +12,8 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
-	"github.com/zoobreak/zoobreak/internal/traffic/capture"
-	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
+	"github.com/zoobreak/zoobreak/net/capture"
+	"github.com/zoobreak/zoobreak/net/pcapng"
 )
 
 const db1, web1, web2, user1, user2 = -1, -2, -3, 1, 2

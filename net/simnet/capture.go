@@ -3,7 +3,7 @@ package simnet
 import (
 	"net/netip"
 
-	"github.com/zoobreak/zoobreak/internal/traffic/capture"
+	"github.com/zoobreak/zoobreak/net/capture"
 )
 
 // Capture has all packets recorded from now on. It is the simulator's own, and needs hosts whose names are IPv4 addresses.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/clock/kernel"
-	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/net/capture"
 )
 
 // What a broken connection's owner is told.

@@ -16,7 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/host/inputs"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
-	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
+	"github.com/zoobreak/zoobreak/net/pcapng"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/card"

@@ -11,7 +11,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
-	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
+	"github.com/zoobreak/zoobreak/net/pcapng"
 	"github.com/zoobreak/zoobreak/reports"
 )
 

@@ -24,7 +24,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/internal/testkit/testimage"
-	"github.com/zoobreak/zoobreak/internal/traffic/pcapng"
+	"github.com/zoobreak/zoobreak/net/pcapng"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/traffic/capture"
+	"github.com/zoobreak/zoobreak/net/capture"
 )
 
 // Call is a request with its reply. Without a decoder it is one write, with the next one if that goes the other way.

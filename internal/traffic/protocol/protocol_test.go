@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/traffic/capture"
+	"github.com/zoobreak/zoobreak/net/capture"
 )
 
 // dialogue returns a connection on which the dialer and the listener take turns, in packets of at most a size.

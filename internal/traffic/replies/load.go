@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/net/capture"
 )
 
 // firstPackets is enough to see that most loads work, so a run that passes decodes no more.

@@ -7,8 +7,8 @@ import (
 	"sort"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/traffic/capture"
 	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/net/capture"
 )
 
 // Verdict is what the traffic says about a write.

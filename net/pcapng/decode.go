@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"net/netip"
 
-	"github.com/zoobreak/zoobreak/internal/traffic/capture"
+	"github.com/zoobreak/zoobreak/net/capture"
 )
 
 var errForeign = errors.New("it is damaged, or another program has written it")
