@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"unicode/utf16"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/wire"
+	"github.com/zoobreak/zoobreak/wire/behaviors"
 )
 
 // multiRead answers each of its reads by itself. None leaves a watch. As in ZooKeeper, an error

@@ -5,11 +5,11 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/prep"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
+	"github.com/zoobreak/zoobreak/wire/behaviors"
 )
 
 // reapedPerMinute bounds how fast containers and TTL nodes go (A16).

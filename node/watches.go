@@ -1,11 +1,11 @@
 package node
 
 import (
-	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/watch"
 	"github.com/zoobreak/zoobreak/wire"
+	"github.com/zoobreak/zoobreak/wire/behaviors"
 )
 
 // fireWatches notifies the watchers of what the last applied transaction changed. From 3.8.4 and 3.9.2 on,

@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/server/status"
+	"github.com/zoobreak/zoobreak/wire/behaviors"
 )
 
 // built is when the sources that this program was built from were committed, if the build

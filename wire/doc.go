@@ -6,7 +6,7 @@
 // Does not own: connections, sessions, or the meaning of an operation. A decoder reports what is wrong with its input
 // and where; the server decides whether to reply or to close the connection.
 //
-// May import: internal/zookeeper/behaviors.
+// May import: wire/behaviors.
 //
 // Start reading at: Request and Reply, then Encoder and Decoder.
 package wire

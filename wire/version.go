@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
+	"github.com/zoobreak/zoobreak/wire/behaviors"
 )
 
 // Version selects which ZooKeeper release a server behaves like. ParseVersion returns the name of one release.

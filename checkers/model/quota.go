@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
+	"github.com/zoobreak/zoobreak/wire/behaviors"
 )
 
 // A quota is two nodes below /zookeeper/quota and the path that it is for: the limits,

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/wire"
+	"github.com/zoobreak/zoobreak/wire/behaviors"
 )
 
 // ensemble is who the servers are. The configuration that is in force is not what its node

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/wire"
+	"github.com/zoobreak/zoobreak/wire/behaviors"
 )
 
 // Config is what changes the answers of a server.

@@ -3,8 +3,8 @@ package zoocfg
 import (
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/wire"
+	"github.com/zoobreak/zoobreak/wire/behaviors"
 )
 
 // The keys of this file depend on zookeeperVersion, which may come after them.

@@ -9,12 +9,12 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/disk"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/behaviors"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/node/host"
 	"github.com/zoobreak/zoobreak/server/gate"
 	"github.com/zoobreak/zoobreak/server/status"
+	"github.com/zoobreak/zoobreak/wire/behaviors"
 )
 
 // WithWords is a Server that answers all four-letter words, as the real one does with 4lw.commands.whitelist=*. Its figures are
