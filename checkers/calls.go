@@ -3,7 +3,7 @@ package checkers
 import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/requests"
+	"github.com/zoobreak/zoobreak/history/requests"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

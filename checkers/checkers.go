@@ -7,7 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // Checker judges one log. It keeps nothing between logs.

@@ -7,7 +7,7 @@
 // Does not own: the history (history), the result types (history/outcome), or which checkers apply to a run
 // (scenarios).
 //
-// May import: history, wire, clock, history/outcome, checkers/model, internal/zookeeper/requests, and Porcupine.
+// May import: history, wire, clock, history/outcome, checkers/model, history/requests, and Porcupine.
 //
 // Start reading at: Checker, then Rules.
 package checkers

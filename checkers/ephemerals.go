@@ -3,7 +3,7 @@ package checkers
 import (
 	"math"
 
-	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/internal/grants"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // stepBudget bounds one search in steps of the model, so that the same log gets the same

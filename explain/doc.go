@@ -9,7 +9,7 @@
 //
 // May import: checkers and the packages below it that have rules, node/bugs, recipes/naive,
 // sim/fault, scenarios, scenarios/catalogue, scenarios/course, examples/register, clock; reports/correct,
-// internal/histories/jepsen/models.
+// checkers/jepsenmodels.
 //
 // Start reading at: Entry, then Book.
 package explain

@@ -1,8 +1,8 @@
 package explain
 
 import (
+	"github.com/zoobreak/zoobreak/checkers/jepsenmodels"
 	"github.com/zoobreak/zoobreak/internal/histories/collections"
-	"github.com/zoobreak/zoobreak/internal/histories/jepsen/models"
 	"github.com/zoobreak/zoobreak/internal/histories/optional"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"

@@ -3,7 +3,7 @@ package explain
 import (
 	"fmt"
 
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 const warning = "warning"

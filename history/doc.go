@@ -5,7 +5,7 @@
 //
 // Does not own: any check. Package checkers reads a Log and never changes it.
 //
-// May import: clock, wire and internal/histories/recorded, for values; internal/lib/jsonplace and internal/lib/textfile, for reading files.
+// May import: clock, wire and history/recorded, for values; internal/lib/jsonplace and internal/lib/textfile, for reading files.
 //
 // Start reading at: Log.
 package history

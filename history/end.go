@@ -2,7 +2,7 @@ package history
 
 import (
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // End is what only the running process could see when a run ended. With it, every rule can be checked from the

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // line is one record of a log: exactly one field is set.

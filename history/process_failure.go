@@ -2,7 +2,7 @@ package history
 
 import (
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // ProcessFailed is the kind of fact that has a Guest.Failure. Its Client is the process, which may be a server.

@@ -1,6 +1,6 @@
 package history
 
-import "github.com/zoobreak/zoobreak/internal/histories/recorded"
+import "github.com/zoobreak/zoobreak/history/recorded"
 
 // Warning is a reason to doubt a test, or something that went wrong without breaking a rule. It changes no verdict.
 type Warning struct {

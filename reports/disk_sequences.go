@@ -8,7 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 )
 
 // maxSequence is how many requests on a disk are shown below one step. Replacing a file safely takes five.

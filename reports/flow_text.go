@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
 )
 
 // flowText describes a fact of a barrier, a queue or a property. It returns "" for any other.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
 )
 
 // guestText describes a fact that only runs with guests have. It returns "" for any other.

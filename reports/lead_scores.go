@@ -1,7 +1,7 @@
 package reports
 
 import (
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
 

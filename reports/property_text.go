@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
 )
 
 // propertyText describes a fact about a user's property. It returns "" for any other.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 )
 
 // rank is how much a timeline needs an event: the lower, the more. Each source offers its events with a rank. They are

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
 )
 
 // maxStuckSteps bounds the stacks and lists of connections in a timeline. The history has those of the other processes.

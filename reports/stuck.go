@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
-	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/history/factkind"
+	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 	"github.com/zoobreak/zoobreak/reports/internal/chain"
 	"github.com/zoobreak/zoobreak/reports/internal/output"

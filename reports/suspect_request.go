@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // SuspectRequest returns the sign and the kind of request of a stall's first lead, or else 0 and the kind of the request that breaks

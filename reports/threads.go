@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/history/frames"
 )
 
 // threadText says which threads of a real process have a stack.

@@ -9,8 +9,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
-	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/history/opname"
+	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 	"github.com/zoobreak/zoobreak/net/capture"
 	"github.com/zoobreak/zoobreak/net/pcapng"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"

@@ -1,8 +1,8 @@
 package reports
 
 import (
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 	"github.com/zoobreak/zoobreak/net/capture"
 	"github.com/zoobreak/zoobreak/net/pcapng"
 )

@@ -6,7 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 	"github.com/zoobreak/zoobreak/net/capture"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 func TestAnUnprintedExceptionBreaksTheRuleAndNotTheEventBeforeIt(t *testing.T) {

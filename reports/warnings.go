@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Warning is a warning about a test, with the runs of a hunt that had it.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/history/opname"
 )
 
 // isWorkloadCall reports whether an operation is told by returnText.

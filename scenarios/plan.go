@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/engine"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/engine"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"

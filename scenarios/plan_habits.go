@@ -6,7 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"

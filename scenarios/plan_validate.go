@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/internal/host/planned"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/fault"

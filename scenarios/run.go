@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/host/view"

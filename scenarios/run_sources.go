@@ -8,8 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // externalProperties returns the properties that are written in other languages.

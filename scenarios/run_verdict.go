@@ -5,7 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )

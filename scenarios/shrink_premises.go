@@ -6,8 +6,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/sim/fault"

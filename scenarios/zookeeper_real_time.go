@@ -13,7 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"

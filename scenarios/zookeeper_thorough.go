@@ -3,7 +3,7 @@ package scenarios
 import (
 	"strconv"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 )

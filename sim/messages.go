@@ -2,7 +2,7 @@ package sim
 
 import (
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/fault"

@@ -10,7 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	guestcpu "github.com/zoobreak/zoobreak/internal/host/machine/cpu"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/net"

@@ -5,7 +5,7 @@
 //
 // Does not own: the checking of their results (checkers).
 //
-// May import: client and client/native, wire, net, clock, history, sim/resource, internal/lib/rng; internal/histories/recorded.
+// May import: client and client/native, wire, net, clock, history, sim/resource, internal/lib/rng; history/recorded.
 //
 // Start reading at: Op; then Program, and Calls as an example of one.
 package workloads

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // Injection makes one request of a recipe fail, between the recipe and its client. A network fault seldom meets a given request,

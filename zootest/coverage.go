@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 )
 

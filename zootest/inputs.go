@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 const generateInstead = `Let the hunt draw the inputs. They are then stored in the plan, and shrink with the faults:

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/golang"
 	"github.com/zoobreak/zoobreak/internal/host/goclient"
 	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/regression"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 

@@ -11,10 +11,10 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // raceRule is broken by a run in which the race detector reports a race.

@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 

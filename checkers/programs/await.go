@@ -10,8 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // stall is a lock, an election, a barrier or a queue that makes no progress. It contradicts a rule once it has lasted.

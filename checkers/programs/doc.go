@@ -2,7 +2,7 @@
 //
 // Owns: the rules about hangs, busy loops, leaks, reconnects and credentials; the rules for what a program declares
 // (a view, a registration, a lock, leadership). A rule only observes a contradiction in the index
-// (internal/histories/held). The table in checkers/internal/excuses decides whether that is a finding.
+// (history/held). The table in checkers/internal/excuses decides whether that is a finding.
 //
 // Does not own: the evidence. sim/guest records goroutines, dials and declarations, history/tap the requests, and the
 // servers each change of a node. The rules about hangs, busy loops, leaks and declarations need no ZooKeeper
@@ -12,7 +12,7 @@
 // and only to a condition that has lasted. Telling the programs to stop would end most such conditions, so a run asks
 // Undecided first.
 //
-// May import: checkers and its excuses, history, history/outcome, internal/histories/held, clock, wire; internal/histories/factkind.
+// May import: checkers and its excuses, history, history/outcome, history/held, clock, wire; history/factkind.
 //
 // Start reading at: Rules.
 package programs

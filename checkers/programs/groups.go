@@ -3,7 +3,7 @@ package programs
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/history/held"
 )
 
 // idleInAGroup is idleLock for each group that has a waiter, while other groups use their locks. Only the traffic of ZooKeeper

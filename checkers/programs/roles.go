@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/history/held"
 )
 
 // ownNodes returns the ephemeral nodes that a client owns at or below the path of its declaration.

@@ -21,7 +21,7 @@
 // must not be used. Of evidence without details (history.Detail), which is older, less is judged: no
 // Stats but their versions, no numbers, no watches.
 //
-// May import: checkers, history, clock, history/outcome, internal/zookeeper/requests, wire.
+// May import: checkers, history, clock, history/outcome, history/requests, wire.
 //
 // Start reading at: New.
 package witness

@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 	"github.com/zoobreak/zoobreak/reports"

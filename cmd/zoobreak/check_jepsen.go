@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/checkers/jepsenmodels"
 	"github.com/zoobreak/zoobreak/history/edn"
+	"github.com/zoobreak/zoobreak/history/jepsen"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/jepsen"
-	"github.com/zoobreak/zoobreak/internal/histories/jepsen/models"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/history/jepsen"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
-	"github.com/zoobreak/zoobreak/internal/histories/jepsen"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 )
 

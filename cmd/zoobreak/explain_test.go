@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/histories/jepsen/models"
+	"github.com/zoobreak/zoobreak/checkers/jepsenmodels"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 

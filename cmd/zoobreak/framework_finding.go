@@ -10,11 +10,11 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	rec "github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
-	rec "github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/regression"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )

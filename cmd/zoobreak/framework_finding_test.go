@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	rec "github.com/zoobreak/zoobreak/internal/histories/recorded"
+	rec "github.com/zoobreak/zoobreak/history/recorded"
 )
 
 func TestAFrameOfJavaHasItsPackage(t *testing.T) {

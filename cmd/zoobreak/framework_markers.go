@@ -3,7 +3,7 @@ package main
 import (
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 

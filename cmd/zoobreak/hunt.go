@@ -16,11 +16,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/internal/settings"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"

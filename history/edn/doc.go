@@ -3,9 +3,9 @@
 //
 // Owns: the conversion to and from history.Log, and what operations are called there and here.
 //
-// Does not own: parsing (internal/histories/jepsen), histories (history), or what they must be like (checkers).
+// Does not own: parsing (history/jepsen), histories (history), or what they must be like (checkers).
 //
-// May import: history, clock, internal/histories/jepsen.
+// May import: history, clock, history/jepsen.
 //
 // Start reading at: Read, then verbs in verbs.go.
 package edn

@@ -10,7 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/jepsen"
+	"github.com/zoobreak/zoobreak/history/jepsen"
 )
 
 // Read reads a Jepsen history in EDN, JSON or text. Events are ordered by :index or :time where the file's order

@@ -1,6 +1,6 @@
 package edn
 
-import "github.com/zoobreak/zoobreak/internal/histories/jepsen"
+import "github.com/zoobreak/zoobreak/history/jepsen"
 
 // valueOf returns the value that a text spells, or else the text as a string.
 func valueOf(text string) jepsen.Value {

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/jepsen"
+	"github.com/zoobreak/zoobreak/history/jepsen"
 )
 
 // The operations on registers. Name is the register, and Text the value that was read or written,

@@ -9,7 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/jepsen"
+	"github.com/zoobreak/zoobreak/history/jepsen"
 )
 
 // Write writes a history for others to judge: what clients asked of registers and locks, and of

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // Finer separates the parts of a signature. Each part narrows what the parts before it say, so

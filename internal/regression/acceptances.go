@@ -6,9 +6,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/verdict"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/reports"

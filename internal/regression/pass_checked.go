@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 )

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Source says where a value comes from. A later source overrides an earlier one.

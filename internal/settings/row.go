@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Row describes one setting.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Pattern selects findings, to accept or to expect them. It is a pattern of outcome.Matches, which a class may follow as reports

@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Result is what is known of one thing that was tested: a scenario, a saved plan, or a hunt as a whole.

@@ -6,7 +6,7 @@ import (
 	"html/template"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // source is the code around one call of a step's stack.

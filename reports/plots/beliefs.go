@@ -2,7 +2,7 @@ package plots
 
 import (
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/history/held"
 )
 
 // beliefs shows each hold of a lock, and each term of a leader.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/requests"
+	"github.com/zoobreak/zoobreak/history/requests"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

@@ -6,7 +6,7 @@
 // Does not own: making a run, and whether it is cached, audited, charged or refused (scenarios/internal/lab), or how a
 // finding looks (reports; it is rendered by who calls Hunt). Only pool.go knows the pool's requests and methods.
 //
-// May import: scenarios and its parts; internal/histories/recorded. It lies outside the pure zone: it has goroutines, real time
+// May import: scenarios and its parts; history/recorded. It lies outside the pure zone: it has goroutines, real time
 // and files. Its results do not depend on them: outcomes are taken in the order of seeds, whatever the number of workers, and so
 // is what a strategy learns (explore.go).
 //

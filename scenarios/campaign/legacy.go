@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/scenarios/internal/traceback"
+	"github.com/zoobreak/zoobreak/history/traceback"
 )
 
 // arrivalText is how the trace files of earlier releases describe a delivery. The oldest omit when it was sent.

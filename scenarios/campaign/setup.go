@@ -6,7 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // checkSetup returns the set-up error that a run shows, which ends the hunt. A mistaken call or load does not disprove what

@@ -3,8 +3,8 @@ package campaign
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
 )
 
 // One run often shows several findings, which are called siblings here. With guests, only the first is shrunk, and they share

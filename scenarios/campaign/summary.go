@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 )
 

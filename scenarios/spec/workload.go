@@ -10,8 +10,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/internal/defaults"
-	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"

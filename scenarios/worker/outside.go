@@ -5,7 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/scenarios/internal/traceback"
+	"github.com/zoobreak/zoobreak/history/traceback"
 )
 
 // crashedFromOutside returns the outcome of a worker that the Go runtime ended because a goroutine outside the simulation

@@ -18,7 +18,7 @@
 // faults, or any check.
 //
 // May import: internal/host/machine and its parts, internal/host/guestfs, clock, clock/simclock, net, net/simnet, history,
-// history/tap, clock/kernel, sim/resource, sim/exact, internal/lib/rng; wire in zookeeper.go; internal/histories/factkind. It is
+// history/tap, clock/kernel, sim/resource, sim/exact, internal/lib/rng; wire in zookeeper.go; history/factkind. It is
 // outside the pure zone.
 //
 // Start reading at: Process, then request.go, then Bubble.Settle.

@@ -3,7 +3,7 @@ package guest
 import (
 	"fmt"
 
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 )
 

@@ -7,7 +7,7 @@ import (
 	"runtime"
 	"strings"
 
-	stored "github.com/zoobreak/zoobreak/internal/histories/recorded"
+	stored "github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/delays"
 )
 

@@ -8,7 +8,7 @@
 // Does not own: the recipes (recipes), the mistakes (recipes/naive), or whether what was seen
 // was right (checkers/recipes).
 //
-// May import: workloads, client, recipes, history, internal/lib/rng, clock, wire; internal/histories/recorded.
+// May import: workloads, client, recipes, history, internal/lib/rng, clock, wire; history/recorded.
 //
 // Start reading at: Locks.
 package drill

@@ -9,7 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/history/held"
 )
 
 // Deadline is by when a deposed holder should have let go, if nothing was in its way.

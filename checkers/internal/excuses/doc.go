@@ -6,9 +6,9 @@
 //
 // Owns: that table, and the evidence that each row needs.
 //
-// Does not own: the rules (checkers, checkers/programs), or the thresholds of time (internal/histories/held).
+// Does not own: the rules (checkers, checkers/programs), or the thresholds of time (history/held).
 //
-// May import: history, history/outcome, clock and wire; internal/histories/held and recorded.
+// May import: history, history/outcome, clock and wire; history/held and recorded.
 //
 // Start reading at: Table.
 package excuses

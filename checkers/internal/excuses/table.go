@@ -1,6 +1,6 @@
 package excuses
 
-import "github.com/zoobreak/zoobreak/internal/histories/held"
+import "github.com/zoobreak/zoobreak/history/held"
 
 // Row is one excuse. Its result is a limitation for the kinds in Limits, a warning if it has a Remedy, and otherwise a pass.
 type Row struct {

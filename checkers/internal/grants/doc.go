@@ -5,7 +5,7 @@
 //
 // Does not own: the search for a linearization, or any rule (checkers, checkers/linear).
 //
-// May import: history, internal/histories/held and wire.
+// May import: history, history/held and wire.
 //
 // Start reading at: Lock, then Kind.Objects.
 package grants

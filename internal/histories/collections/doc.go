@@ -5,8 +5,8 @@
 //
 // Does not own: the clients that record them (internal/histories/workload), or linearizability (checkers/linear, checkers/registers).
 //
-// May import: checkers, checkers/linear, history, history/edn, history/outcome, internal/histories/jepsen/models,
-// internal/histories/opname, internal/histories/optional.
+// May import: checkers, checkers/linear, history, history/edn, history/outcome, checkers/jepsenmodels,
+// history/opname, internal/histories/optional.
 //
 // Start reading at: Set.
 package collections

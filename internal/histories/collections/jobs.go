@@ -2,7 +2,7 @@ package collections
 
 import (
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/history/opname"
 )
 
 // Jobs checks that workers do every accepted job at least once, and no other. The final read lists the jobs that are done.

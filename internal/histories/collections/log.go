@@ -8,8 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
 )
 
 // Log checks what Set does, and that all clients see one order of offsets. Reads during the faults may be stale, and

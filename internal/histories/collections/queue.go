@@ -6,8 +6,8 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/linear"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
 )
 
 // Queue checks that every acknowledged value is delivered at least once, and no other. Without acks, each dequeue of

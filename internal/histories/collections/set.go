@@ -2,7 +2,7 @@ package collections
 
 import (
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/history/opname"
 )
 
 // Set checks that the final read has every acknowledged value, and only values that were written.

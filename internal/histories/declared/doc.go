@@ -4,7 +4,7 @@
 //
 // Does not own: the rules of those recipes (checkers/programs), or verdicts (internal/verdict).
 //
-// May import: history, history/outcome; internal/histories/recorded and factkind.
+// May import: history, history/outcome; history/recorded and factkind.
 //
 // Start reading at: Count.
 package declared

@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/history/jepsen"
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
-	"github.com/zoobreak/zoobreak/internal/histories/jepsen"
 )
 
 // toEDN writes a history as Jepsen does, except that each completion follows its invocation at once. :index has the order.

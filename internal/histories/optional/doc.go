@@ -5,7 +5,7 @@
 //
 // Does not own: which checkers judge a run (scenarios), or the optional rules of the ready workloads (internal/histories/collections).
 //
-// May import: checkers, history, history/outcome, wire, internal/warnings, and the index in internal/histories/held.
+// May import: checkers, history, history/outcome, wire, history/warnings, and the index in history/held.
 //
 // Start reading at: Checker.
 package optional

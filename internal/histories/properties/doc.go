@@ -6,7 +6,7 @@
 //
 // Owns: the tree that those functions read, their evaluation, noticing one that keeps state, the clock of deadlines, when the system is healthy, and when a run has waited long enough.
 //
-// Does not own: the committed order (internal/histories/held), the waiting itself (scenarios/internal/runner), or the text
+// Does not own: the committed order (history/held), the waiting itself (scenarios/internal/runner), or the text
 // of a pass (internal/histories/declared).
 //
 // May import: checkers, clock, history, history/outcome, wire, its package stack, and those two packages of internal/histories.

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/properties/stack"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // evaluation follows one function of the tree through a history.

@@ -7,8 +7,8 @@ import (
 	"unicode"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 )
 
 // A misspelled path makes a property pass in silence. But functions also build paths from numbers and from what they have read,

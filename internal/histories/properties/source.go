@@ -6,7 +6,7 @@ import (
 	"path"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // Source has properties whose functions run in another process.

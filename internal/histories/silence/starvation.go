@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/history/held"
 )
 
 // StarvesAt reports whether a program keeps a lock for much longer than its turns take, while another waits. Due is when that

@@ -9,9 +9,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
 )
 
 // Checker checks the transactions of a run at a level.

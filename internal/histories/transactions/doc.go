@@ -5,7 +5,7 @@
 //
 // Does not own: finding the anomalies (isolation), or the loop of a client (workload).
 //
-// May import: checkers, history, history/outcome, internal/histories/isolation, internal/histories/opname, internal/lib/rng.
+// May import: checkers, history, history/outcome, internal/histories/isolation, history/opname, internal/lib/rng.
 //
 // Start reading at: Source for the workload, and Judge for its check.
 package transactions

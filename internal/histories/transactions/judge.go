@@ -6,9 +6,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/listappend"
 
+	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
 )
 
 // Recorded is a history, and where its transactions come from.

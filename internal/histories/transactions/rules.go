@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/histories/isolation"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
 )
 
 // Rule forbids one kind of anomaly.

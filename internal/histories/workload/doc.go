@@ -6,7 +6,7 @@
 // Does not own: how a call is made or awaited, or the rules (internal/histories/collections, checkers/registers).
 //
 // May import: checkers, checkers/registers, history, history/edn, internal/histories/collections,
-// internal/histories/isolation, internal/histories/opname, internal/histories/transactions, internal/engine, internal/lib/rng.
+// internal/histories/isolation, history/opname, internal/histories/transactions, history/engine, internal/lib/rng.
 //
 // Start reading at: Run.Serve, then Run.Finish.
 package workload

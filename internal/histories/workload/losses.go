@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/history/opname"
 )
 
 // Losses compares the acknowledged writes of a history with what was read. The checkers decide whether a loss breaks a rule.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/history/opname"
 )
 
 // comparison reads everything at each server, in rounds, until those that answer agree or have had enough time for that.

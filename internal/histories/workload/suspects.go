@@ -10,8 +10,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/opname"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Suspects returns those warnings. A broken server can produce the same histories, so the violations stay findings.

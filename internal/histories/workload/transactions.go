@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/opname"
+	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 )
 

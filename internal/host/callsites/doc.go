@@ -5,7 +5,7 @@
 //
 // Does not own: finding them (the subpackages), or showing them (reports).
 //
-// May import: history and internal/histories/recorded.
+// May import: history and history/recorded.
 //
 // Start reading at: Store.
 package callsites

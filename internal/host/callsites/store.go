@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // MinSleep is the shortest sleep that is kept. Shorter ones are waits for replies, or the pauses of a loop.

@@ -8,7 +8,7 @@
 //
 // Does not own: where the points are (internal/host/callsites/points, sim/guest), or how a thread waits.
 //
-// May import: clock, history, sim/fault, internal/histories/factkind and recorded, and internal/lib.
+// May import: clock, history, sim/fault, history/factkind and recorded, and internal/lib.
 //
 // Start reading at: Host.Reach.
 package delays

@@ -7,7 +7,7 @@
 //
 // Does not own: which files a run has opened (internal/host/trap), or where sums are stored (scenarios/campaign).
 //
-// May import: internal/host/abi, internal/histories/recorded. It is outside the pure zone, because it reads real files.
+// May import: internal/host/abi, history/recorded. It is outside the pure zone, because it reads real files.
 //
 // Start reading at: Sum.
 package inputs

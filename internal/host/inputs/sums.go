@@ -8,7 +8,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/abi"
 )
 

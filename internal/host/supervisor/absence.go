@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // The values of recorded.Absence.How.

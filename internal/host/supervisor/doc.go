@@ -15,7 +15,7 @@
 //
 // Does not own: how a check is run, the steps of the first start, or findings. Checkers read the facts that it records.
 //
-// May import: clock and history; internal/histories/recorded and factkind.
+// May import: clock and history; history/recorded and factkind.
 //
 // Start reading at: Supervisor.Step, then events.go.
 package supervisor

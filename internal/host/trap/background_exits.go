@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
 	"github.com/zoobreak/zoobreak/internal/host/trap/unhandled"
 )

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"syscall"
 
-	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"
 )

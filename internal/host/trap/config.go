@@ -8,8 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/engine"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/engine"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/delays"
 	"github.com/zoobreak/zoobreak/internal/host/machine"

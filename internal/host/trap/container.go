@@ -8,7 +8,7 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/host/machine/image"
 	"github.com/zoobreak/zoobreak/internal/host/trap/child"

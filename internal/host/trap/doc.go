@@ -14,7 +14,7 @@
 // command means (program).
 //
 // May import: internal/host/abi, its own subpackages, internal/host/machine and its parts, clock, clock/simclock, net, history, clock/kernel,
-// sim/fault, sim/resource, internal/lib/rng; internal/histories/recorded. It is outside the pure zone, because it runs real
+// sim/fault, sim/resource, internal/lib/rng; history/recorded. It is outside the pure zone, because it runs real
 // processes.
 //
 // Start reading at: Guest, then host.run in schedule.go, then the table in calltable.go.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"

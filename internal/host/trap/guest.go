@@ -10,7 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/clock/simclock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/points"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/machine"

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock/simclock"
-	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
 	"github.com/zoobreak/zoobreak/internal/host/machine/procfs"

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // buildTools decide by the times of files what is out of date, which the rule UniformCheckout hides from them.

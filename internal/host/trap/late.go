@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/points"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"

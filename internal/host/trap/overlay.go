@@ -7,7 +7,7 @@ import (
 	"slices"
 	"syscall"
 
-	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"

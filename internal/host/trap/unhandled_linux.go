@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"
 	"github.com/zoobreak/zoobreak/internal/host/trap/unhandled"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // futures is the state of a process whose executors are watched.

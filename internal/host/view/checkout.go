@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // A new run shows the times and modes that files have here. A saved plan has those that its run showed, and a replay shows

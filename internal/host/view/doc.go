@@ -8,7 +8,7 @@
 //
 // Does not own: which files a host has, and their content (internal/host/machine/image).
 //
-// May import: internal/histories/recorded, internal/lib/ownfiles. It is outside the pure zone, because it reads real directories.
+// May import: history/recorded, internal/lib/ownfiles. It is outside the pure zone, because it reads real directories.
 //
 // Start reading at: New, then View.Real, View.Simulated and View.Show.
 package view

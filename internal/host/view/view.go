@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // The fixed paths.

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/history/engine"
 )
 
 // TestEachRuleIsGuarded turns off one rule at a time, and expects its pin to notice. Otherwise the former behavior could be

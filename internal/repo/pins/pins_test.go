@@ -61,7 +61,7 @@ func resultOf(out *outcome.Outcome) result {
 	return r
 }
 
-// A failure means that a change to what runs do lacks its rule in internal/engine.
+// A failure means that a change to what runs do lacks its rule in history/engine.
 func TestPinsKeepTheirResults(t *testing.T) {
 	dir := buildPrograms(t)
 	for _, p := range readPins(t) {

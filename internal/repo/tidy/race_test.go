@@ -45,7 +45,7 @@ var unraced = map[string]string{
 	"internal/host/container/store":             "it starts no goroutine: its lock is between processes",
 	"internal/host/machine/image":               "it starts no goroutine",
 	"internal/host/trap/affinity":               "starts no goroutine",
-	"internal/traffic/protocol":                 "starts no goroutine",
+	"history/traffic/protocol":                  "starts no goroutine",
 	"internal/host/trap/budget":                 "it starts no goroutine",
 	"internal/host/trap/child":                  "its one timer only sends a signal",
 	"internal/host/callsites/hotspot":           "it starts no goroutine",

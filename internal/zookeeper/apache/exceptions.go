@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/history/frames"
 )
 
 // entry is a record of a server's log, with the stack trace that follows it.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/node/quorum"

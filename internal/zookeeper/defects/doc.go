@@ -9,7 +9,7 @@
 // Does not own: verdicts, classes and signatures, which a name never changes; the evidence for the defects that are excused
 // (checkers/internal/excuses).
 //
-// May import: history, history/outcome and wire; internal/histories/held, frames, factkind and recorded; internal/warnings
+// May import: history, history/outcome and wire; history/held, frames, factkind and recorded; history/warnings
 // and internal/lib/private.
 //
 // Start reading at: Table, then Name.

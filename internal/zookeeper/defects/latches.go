@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // After a reconnect, Curator's LeaderLatch may replace its node while a check of the old one is under way. That check then makes it the

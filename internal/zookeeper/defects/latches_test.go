@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/history/held"
 )
 
 func TestALatchThatHasItsSecondNodeBeforeItLeadsGetsItsName(t *testing.T) {

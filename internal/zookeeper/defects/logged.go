@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/history/held"
 )
 
 // nullPathText is how Java 15 and later describe the exception of curator/null-path. It names a variable of Curator's lock.

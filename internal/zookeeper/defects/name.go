@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // Name sets the Defect of each finding that a known defect explains.

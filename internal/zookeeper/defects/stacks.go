@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/history/frames"
 )
 
 // isIn reports whether the stack is in a function of a library, which has not called back into the user's code.

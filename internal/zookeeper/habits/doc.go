@@ -14,7 +14,7 @@
 // Does not own: which seeds get that run (scenarios/internal/planner), letting time pass (scenarios/internal/runner), the third
 // run (scenarios/internal/lab), or the ruling (scenarios/internal/judge).
 //
-// May import: checkers, clock, history, wire, internal/warnings, the index in internal/histories/held, factkind and caveats.
+// May import: checkers, clock, history, wire, history/warnings, the index in history/held, factkind and caveats.
 //
 // Start reading at: Habit, then Learn.
 package habits

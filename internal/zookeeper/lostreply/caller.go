@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // Caller is where a request comes from.

@@ -7,7 +7,7 @@
 //
 // Does not own: reading stacks (internal/host/callsites), or which failures a lost reply excuses (scenarios/internal/judge).
 //
-// May import: clock, history, wire, sim/fault, internal/warnings, and the packages of internal/histories.
+// May import: clock, history, wire, sim/fault, history/warnings, and the packages of internal/histories.
 //
 // Start reading at: Watcher, then Connection.Received.
 package lostreply

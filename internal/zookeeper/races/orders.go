@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 )
 

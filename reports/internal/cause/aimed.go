@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/history/factkind"
+	"github.com/zoobreak/zoobreak/history/held"
 )
 
 // fewFaults is how many may have fired for each to count as a cause. Such a plan is usually shrunk, and so needs them all.

@@ -9,7 +9,7 @@
 //
 // Does not own: any wording, or how many steps are shown (reports).
 //
-// May import: internal/histories/held, for the index; history, clock and wire.
+// May import: history/held, for the index; history, clock and wire.
 //
 // Start reading at: Choose.
 package cause

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // goroutines guesses whether two stacks of a process are of one goroutine, since a history has no goroutine ids. It

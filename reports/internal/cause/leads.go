@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // Sign is the trace that a kind of mistake leaves in a stall. The lower, the less often a correct program leaves it too.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // minSleep tells a goroutine that is stuck from one that has just paused, or waits for a reply.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
+	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 )
 
 // descend adds the calls that were made in order to serve one, and returns them.

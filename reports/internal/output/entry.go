@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/history/frames"
 )
 
 // Entry is a line that a program printed, with the stack trace or the other lines that belong to it.

@@ -3,7 +3,7 @@ package output
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/history/frames"
 )
 
 // cutStack keeps maxFrames lines of a stack: the innermost, unless those would hide the user's first frame. Then it keeps the

@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
-	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 )
 
 // endpoint is the name or the address of a simulated host, with a port.

@@ -12,10 +12,10 @@
 // Owns: the templates of requests, connections, redirects, and what a reply means.
 //
 // Does not own: the fields of the file (scenarios/spec), timeouts and the history (scenarios/internal/driver), or the
-// framing of replies (internal/traffic/protocol).
+// framing of replies (history/traffic/protocol).
 //
 // May import: clock, internal/histories/workload, internal/host/machine/cpu, internal/host/machine/socket,
-// internal/traffic/protocol, clock/kernel.
+// history/traffic/protocol, clock/kernel.
 //
 // Start reading at: Client.Call, then redis.go.
 package calls

@@ -8,9 +8,9 @@ import (
 	"net/url"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
-	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 )
 
 func (c *httpCall) start(a *attempt) {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
-	"github.com/zoobreak/zoobreak/internal/traffic/protocol"
 )
 
 // conclude ends a call all of whose commands have succeeded.

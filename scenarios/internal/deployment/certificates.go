@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // A run begins on a fixed date, so a certificate that was made after that date is not yet valid in it.

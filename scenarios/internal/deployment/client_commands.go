@@ -6,9 +6,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // enoughFailures is how often something must fail before it gets that warning.

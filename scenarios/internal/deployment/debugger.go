@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/host/trap/program"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // warnOfDebugger looks at the variables too, because launch scripts take the JVM's options from there.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"

@@ -1,7 +1,7 @@
 package deployment
 
 import (
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 )

@@ -5,10 +5,10 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // Whatever was ready before the faults must be ready again after them.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/host/trap"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/traffic/replies"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
-	"github.com/zoobreak/zoobreak/internal/traffic/replies"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 )
 

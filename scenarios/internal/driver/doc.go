@@ -8,7 +8,7 @@
 //
 // May import: checkers, clock, history, history/outcome, internal/histories/collections, internal/histories/workload,
 // internal/histories/transactions, scenarios/internal/calls, scenarios/internal/runchecks,
-// internal/engine, internal/host/machine/record, internal/lib/rng, sim/fault, clock/kernel, workloads.
+// history/engine, internal/host/machine/record, internal/lib/rng, sim/fault, clock/kernel, workloads.
 //
 // Start reading at: protocol.go, then Client.
 package driver

@@ -6,8 +6,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // judgeFailure decides whether a process has failed on the error of a call that a long or late fault had made fail.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
 )
 
 // UnnameKnownLoss gives a holder that knew of its lost session the signature that older plans have stored. The finding stays a

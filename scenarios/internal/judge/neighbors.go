@@ -3,7 +3,7 @@ package judge
 import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // OtherFinding rules on a finding in a neighbor of a saved plan that is not the plan's own failure. It is a doubt, so it

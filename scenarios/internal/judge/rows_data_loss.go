@@ -6,7 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/histories/silence"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 )
 
 // The row about what was declared, and has stopped or was late.

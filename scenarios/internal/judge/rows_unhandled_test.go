@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 func TestAnUnhandledExceptionFailsOnlyAStrictTest(t *testing.T) {

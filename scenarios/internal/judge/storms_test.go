@@ -8,10 +8,10 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/engine"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 func emptyStory() *story { return &story{log: history.Log{End: &history.End{}}} }

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 

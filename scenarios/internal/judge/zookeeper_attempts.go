@@ -8,10 +8,10 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
-	"github.com/zoobreak/zoobreak/internal/histories/held"
+	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
-	"github.com/zoobreak/zoobreak/internal/warnings"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

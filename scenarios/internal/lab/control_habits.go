@@ -5,7 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"

@@ -5,7 +5,7 @@
 // Does not own: what their packets, logs and disks mean (internal/zookeeper/apache), their faults (patterns), or the
 // released entry points (scenarios).
 //
-// May import: sim, checkers, history, wire, internal/warnings, internal/zookeeper/apache and apachezk, and the simulated host.
+// May import: sim, checkers, history, wire, history/warnings, internal/zookeeper/apache and apachezk, and the simulated host.
 //
 // Start reading at: NewRun.
 package onapache

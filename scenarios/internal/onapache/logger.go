@@ -3,7 +3,7 @@ package onapache
 import (
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
 )
 

@@ -6,7 +6,7 @@ import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/scenarios/internal/traceback"
+	"github.com/zoobreak/zoobreak/history/traceback"
 )
 
 // Aborted is the check of a run that could not go on.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
 )
 
 // The rules of queues assume that a name identifies an item in the whole run. Two puts of one name may be two items, or two tries

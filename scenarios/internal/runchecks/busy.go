@@ -8,8 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
 )
 
 // BusyThread is the id of the rule about real processes that spin. Unlike the busy loop of a Go guest, that does not end a run.

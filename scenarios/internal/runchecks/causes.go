@@ -8,9 +8,9 @@ import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // Accepting a cause accepts what follows from it, so a wrong link could hide a bug. A finding is linked only if the loss of a

@@ -5,7 +5,7 @@
 //
 // Does not own: which checkers judge a plan (scenarios), or what a run records (runner).
 //
-// May import: checkers and its parts, history, clock, wire, traceback; internal/histories/recorded and factkind.
+// May import: checkers and its parts, history, clock, wire, traceback; history/recorded and factkind.
 //
 // Start reading at: Processes.
 package runchecks

@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
 )
 
 // outage is a server that does not work again before the run ends.

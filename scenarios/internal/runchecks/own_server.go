@@ -5,7 +5,7 @@ import (
 	"net/netip"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // EnsembleUnused warns if the clients connect to their own hosts, and none ever dials the simulated ensemble. A test that

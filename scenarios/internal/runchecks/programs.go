@@ -10,7 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/scenarios/internal/traceback"
+	"github.com/zoobreak/zoobreak/history/traceback"
 )
 
 // idle is how long a program may neither begin an operation nor end, once the faults are over and no other program

@@ -8,8 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 )
 
 // reportReadiness reports the first server that is not ready again, or else the first that was late.

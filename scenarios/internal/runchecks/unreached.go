@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // UnconnectedRoles warns about each role of clients whose attempts to connect all fail. Roles has the role of each client.

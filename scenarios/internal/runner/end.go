@@ -5,7 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/factkind"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // The setting settle gives programs more time. A test that expects them to be late would then miss its finding, so the rules

@@ -4,8 +4,8 @@ import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/declared"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 )
 

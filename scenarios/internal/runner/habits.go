@@ -5,8 +5,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 )

@@ -9,7 +9,7 @@ import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/guest"

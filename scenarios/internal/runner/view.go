@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/engine"
 	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"

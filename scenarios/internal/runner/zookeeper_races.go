@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
 	"github.com/zoobreak/zoobreak/net"

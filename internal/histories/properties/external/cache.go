@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history/wordline"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
-	"github.com/zoobreak/zoobreak/internal/histories/wordline"
 )
 
 // cache has the results of one stateless property, by the answers that it got. Such a function makes the same next request after

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/wordline"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/histories/wordline"
 )
 
 // The real time that a checker has. It is generous, because a busy machine must not turn a pass into an error.

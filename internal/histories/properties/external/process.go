@@ -12,7 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/histories/wordline"
+	"github.com/zoobreak/zoobreak/history/wordline"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 )
 

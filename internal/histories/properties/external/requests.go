@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strconv"
 
+	"github.com/zoobreak/zoobreak/history/wordline"
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
-	"github.com/zoobreak/zoobreak/internal/histories/wordline"
 )
 
 // treeReader answers the requests of one call. Each makes only the reads that the same call in Go would make.

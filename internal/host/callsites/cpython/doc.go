@@ -6,7 +6,7 @@
 //
 // Does not own: what the calls in a stack mean (internal/host/callsites/processes).
 //
-// May import: history, internal/histories/frames and internal/host/callsites/remote.
+// May import: history, history/frames and internal/host/callsites/remote.
 //
 // Start reading at: Attach, then Interpreter.Stack.
 package cpython

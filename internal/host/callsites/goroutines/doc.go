@@ -9,7 +9,7 @@
 //
 // Does not own: taking stacks (sim/guest), or showing them (reports).
 //
-// May import: history, clock, internal/histories/recorded, internal/host/callsites and internal/traffic.
+// May import: history, clock, history/recorded, internal/host/callsites and internal/traffic.
 //
 // Start reading at: Tracker.
 package goroutines

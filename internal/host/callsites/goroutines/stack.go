@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // Stack is that of a goroutine. A Tracker makes one for each list of frames, so equal stacks are equal pointers.

@@ -10,7 +10,7 @@
 //
 // Does not own: which methods are probed, and what their calls mean (internal/host/callsites/processes).
 //
-// May import: history, internal/histories/frames and internal/host/callsites/remote.
+// May import: history, history/frames and internal/host/callsites/remote.
 //
 // Start reading at: Attach, then VM.Stack.
 package hotspot

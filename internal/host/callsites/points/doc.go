@@ -7,7 +7,7 @@
 //
 // Does not own: which visits are delayed (internal/host/delays), or the layouts of runtimes (hotspot, cpython).
 //
-// May import: history, internal/histories/frames and recorded, internal/host/delays and the packages below internal/host/callsites.
+// May import: history, history/frames and recorded, internal/host/delays and the packages below internal/host/callsites.
 //
 // Start reading at: Finder.
 package points

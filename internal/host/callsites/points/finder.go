@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/cpython"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/processes"

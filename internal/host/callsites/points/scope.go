@@ -6,7 +6,7 @@ import (
 	"unicode"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/hotspot"
 	"github.com/zoobreak/zoobreak/internal/host/delays"
 )

@@ -3,7 +3,7 @@ package points
 import (
 	"testing"
 
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/internal/host/delays"
 )
 

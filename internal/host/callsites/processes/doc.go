@@ -11,7 +11,7 @@
 //
 // Does not own: the layouts of runtimes (hotspot, cpython, golang), or when a thread stops (internal/host/trap).
 //
-// May import: clock, history, wire, internal/histories/frames and recorded, and internal/host/callsites with its subpackages.
+// May import: clock, history, wire, history/frames and recorded, and internal/host/callsites with its subpackages.
 //
 // Start reading at: Collector, then Process.Stopped.
 package processes

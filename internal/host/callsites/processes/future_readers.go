@@ -4,7 +4,7 @@ import (
 	"path"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/history/frames"
 )
 
 // futureReader says what the code that asks a failed future for its result does with the exception.

@@ -6,7 +6,7 @@ import (
 	"path"
 	"regexp"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // UnreadJVM describes the JVM of a process that cannot be read.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/host/callsites"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/cpython"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"

@@ -1,7 +1,7 @@
 package processes
 
 import (
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/cpython"
 	"github.com/zoobreak/zoobreak/internal/host/callsites/remote"
 )

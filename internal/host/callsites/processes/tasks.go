@@ -1,7 +1,7 @@
 package processes
 
 import (
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // taskError is an exception that a FutureTask has caught.

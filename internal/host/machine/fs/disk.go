@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/engine"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 )
 

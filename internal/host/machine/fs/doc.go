@@ -13,7 +13,7 @@
 // Does not own: system calls and descriptors (internal/host/guestfs, internal/host/trap), the memory behind mappings
 // (internal/host/machine/memfile), or when a fault happens (sim).
 //
-// May import: clock, history, internal/engine, disk/crashmodel, internal/lib/rng.
+// May import: clock, history, history/engine, disk/crashmodel, internal/lib/rng.
 //
 // Start reading at: Disk, then Mount and File.
 package fs

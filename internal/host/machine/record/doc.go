@@ -9,7 +9,7 @@
 // syntax of printed declarations, or any check of what was recorded.
 //
 // May import: clock, net, history, wire (for the types of history's fields), clock/kernel, sim/resource, internal/lib/rng;
-// internal/histories/factkind.
+// history/factkind.
 //
 // Start reading at: Recorder, then Request.
 package record

@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim/resource"
 )

@@ -2,8 +2,8 @@ package record
 
 import (
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
+	"github.com/zoobreak/zoobreak/history/factkind"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // The statements about a user's properties. The methods of guest.Process with the same names say what each one promises.

@@ -5,7 +5,7 @@
 //
 // Does not own: what they mean in a history (internal/host/machine/record).
 //
-// May import: history, history/edn, history/outcome, internal/host/machine/record; internal/histories/factkind and frames.
+// May import: history, history/edn, history/outcome, internal/host/machine/record; history/factkind and frames.
 //
 // Start reading at: Reader.Read, then the table in declarations.go.
 package lines

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/history/frames"
 )
 
 // Dump reads the stacks that Python, Java or Go prints on request. Of Go it keeps only the main goroutine.

@@ -2,7 +2,7 @@ package lines
 
 import (
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/factkind"
+	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 )
 

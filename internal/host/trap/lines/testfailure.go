@@ -10,9 +10,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/histories/wordline"
+	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/wordline"
 )
 
 // These begin the lines in which the library of a test framework declares how far its test has got.

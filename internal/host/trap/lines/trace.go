@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
+	"github.com/zoobreak/zoobreak/history/frames"
 )
 
 // trace follows standard error for the report that a runtime prints when it dies. Without one, the last line is the message.

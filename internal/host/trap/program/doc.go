@@ -6,7 +6,7 @@
 //
 // Does not own: running it (internal/host/trap).
 //
-// May import: internal/host/abi, internal/histories/wordline, internal/host/container, internal/host/trap/lines, internal/host/trap/program/classlist, internal/host/view,
+// May import: internal/host/abi, history/wordline, internal/host/container, internal/host/trap/lines, internal/host/trap/program/classlist, internal/host/view,
 // internal/lib/filelock, internal/lib/lifeline.
 //
 // Start reading at: Template, then Template.For.

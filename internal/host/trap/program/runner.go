@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/wordline"
+	"github.com/zoobreak/zoobreak/history/wordline"
 )
 
 var (

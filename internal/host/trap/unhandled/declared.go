@@ -3,10 +3,10 @@ package unhandled
 import (
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/histories/wordline"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/history/wordline"
 )
 
 // prefix begins the line in which the library of a test framework reports an exception that the output would not show.

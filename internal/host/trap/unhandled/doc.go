@@ -6,7 +6,7 @@
 //
 // Does not own: the crashes of other threads and of processes (internal/host/trap), or any verdict (scenarios/internal/judge).
 //
-// May import: clock, history; internal/histories/frames, recorded and wordline; internal/warnings.
+// May import: clock, history; history/frames, recorded and wordline; history/warnings.
 //
 // Start reading at: List.
 package unhandled

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/recorded"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/frames"
-	"github.com/zoobreak/zoobreak/internal/warnings"
+	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // stream finds the traces of Java and Python in one stream of output.
