@@ -3,7 +3,7 @@ package node
 import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/node/acl"
-	"github.com/zoobreak/zoobreak/node/prep"
+	"github.com/zoobreak/zoobreak/node/internal/prep"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
 )

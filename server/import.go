@@ -8,9 +8,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/zkdata"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/txnlog"
+	"github.com/zoobreak/zoobreak/node/zkdata"
 )
 
 // None as Config.Import lets a server start empty beside data of Apache ZooKeeper. As Config.ImportLog it lets a

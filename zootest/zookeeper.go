@@ -9,7 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/zkdata"
+	"github.com/zoobreak/zoobreak/node/zkdata"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/wire"
 )

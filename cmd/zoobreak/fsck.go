@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/disk/osdisk"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/zkdata"
 	"github.com/zoobreak/zoobreak/node/txnlog"
+	"github.com/zoobreak/zoobreak/node/zkdata"
 	"github.com/zoobreak/zoobreak/server"
 )
 

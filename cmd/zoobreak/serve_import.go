@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/zkdata"
+	"github.com/zoobreak/zoobreak/node/zkdata"
 	"github.com/zoobreak/zoobreak/server"
 )
 

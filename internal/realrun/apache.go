@@ -15,7 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/zkdata"
+	"github.com/zoobreak/zoobreak/node/zkdata"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

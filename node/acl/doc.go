@@ -4,7 +4,7 @@
 // connection; which lists make sense and how they are stored; the check of a permission;
 // what is hidden of a list from those who may not change it.
 //
-// Does not own: which permission an operation needs, and on which node (node/prep for
+// Does not own: which permission an operation needs, and on which node (node/internal/prep for
 // writes, package node for reads and watches), or how lists are shared in memory (node/tree).
 //
 // May import: wire.

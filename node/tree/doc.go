@@ -4,7 +4,7 @@
 // the usage of quotas, the session table, the incremental digest, views that stay as they
 // are while the tree changes, and the snapshot form of all of it.
 //
-// Does not own: validating requests (node/prep makes transactions that cannot fail), who
+// Does not own: validating requests (node/internal/prep makes transactions that cannot fail), who
 // may do what (node/acl), or who watches.
 //
 // May import: wire, node/bugs, internal/lib/rng (for hashing), internal/lib/invariant.

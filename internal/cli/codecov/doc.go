@@ -6,7 +6,7 @@
 // Does not own: building an instrumented program (cmd/zoobreak, or the user's go test -cover), choosing plans by
 // coverage (scenarios/search), or rendering (reports).
 //
-// May import: reports, internal/zookeeper/bugswitch, internal/lib/self. It reads the runtime's memory and source files, and runs
+// May import: reports, node/bugswitch, internal/lib/self. It reads the runtime's memory and source files, and runs
 // go list, so it lies outside the pure zone.
 //
 // Start reading at: Counters for the worker, Tally for the hunt.

@@ -17,7 +17,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/lib/self"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/bugswitch"
+	"github.com/zoobreak/zoobreak/node/bugswitch"
 	"github.com/zoobreak/zoobreak/reports"
 )
 

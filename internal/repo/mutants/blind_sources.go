@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/bugswitch"
+	"github.com/zoobreak/zoobreak/node/bugswitch"
 )
 
 // product is the code that the blind benchmark mutates.

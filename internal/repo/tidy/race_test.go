@@ -64,7 +64,7 @@ var unraced = map[string]string{
 	"internal/testkit/netns":                    "it starts no goroutine",
 	"internal/cli/progress":                     "its one goroutine shares nothing",
 	"internal/lib/self":                         "it starts the go command",
-	"internal/zookeeper/zkdata":                 "it reads files, and starts no goroutine",
+	"node/zkdata":                               "it reads files, and starts no goroutine",
 	"internal/testkit/slowtest":                 "it has no goroutines",
 	"internal/testkit/testport":                 "it asks the machine once",
 	"internal/repo/tidy":                        "it starts the go command",

@@ -29,7 +29,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"bench/recipes/services", "is a user's code, which runs as a guest"},
 	{"bench/subtle/services", "is a user's code, which runs as a guest"},
 	{"bench/zookeeper", "is a program that measures, in real time"},
-	{"internal/zookeeper/zkdata", "reads files"},
+	{"node/zkdata", "reads files"},
 	{"internal/zookeeper/apachezk", "runs Java"},
 	{"internal/testkit/testport", "asks the machine what is free"},
 	{"internal/testkit/slowtest", "reads the environment"},

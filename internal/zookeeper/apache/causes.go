@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/zkdata"
+	"github.com/zoobreak/zoobreak/node/zkdata"
 )
 
 // A finding is named after a known bug only if a step of the same run shows that bug at work. A symptom alone names none,

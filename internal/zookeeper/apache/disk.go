@@ -8,8 +8,8 @@ import (
 	"strconv"
 
 	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/zkdata"
 	"github.com/zoobreak/zoobreak/node/tree"
+	"github.com/zoobreak/zoobreak/node/zkdata"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

@@ -8,10 +8,10 @@
 // Owns: the servers' settings, the protocol between leader and learner, the members in force, the audit, the checkers of that evidence, and the
 // list of known bugs.
 //
-// Does not own: finding the installation (internal/zookeeper/apachezk), the file formats (internal/zookeeper/zkdata), running a process
+// Does not own: finding the installation (internal/zookeeper/apachezk), the file formats (node/zkdata), running a process
 // (internal/host/trap), or the drawing of plans (scenarios).
 //
-// May import: internal/host/abi, checkers, client, history, wire, node/tree, node/quorum, internal/zookeeper/zkdata, the machine's sockets and files, and the interfaces
+// May import: internal/host/abi, checkers, client, history, wire, node/tree, node/quorum, node/zkdata, the machine's sockets and files, and the interfaces
 // of clock, net and disk.
 //
 // Start reading at: Observer, then order.go, then Checkers. causes.go names a finding after a known bug.

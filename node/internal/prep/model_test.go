@@ -10,7 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/node/acl"
-	"github.com/zoobreak/zoobreak/node/prep"
+	"github.com/zoobreak/zoobreak/node/internal/prep"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
 )
