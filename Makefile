@@ -112,8 +112,8 @@ ALL =
 # Flags for make example-plans, such as PLANS='-run curator -releases DIR'.
 PLANS =
 
-# The packages and flags that make arm64 tests with, such as ARM64='./internal/host/trap -run Threads'.
-ARM64 = ./internal/host/... ./internal/repo/pins
+# The packages and flags that make arm64 tests with, such as ARM64='./sim/host/trap -run Threads'.
+ARM64 = ./sim/host/... ./internal/repo/pins
 
 # Flags for make verdicts, such as VERDICTS='-run TierB -programs 7,20..29 -show'.
 VERDICTS =
@@ -150,7 +150,7 @@ help:
 	@echo '  make last-release        compare the verdicts and the CPU time of correct tests with $(LAST_RELEASE); needs kazoo, Curator and Redis'
 	@echo '  make real-builds         test both libraries with Java 8 to 25, JUnit 5 and 6, Maven, Gradle, Kotlin, Spring, and Python 3.9 and 3.15'
 	@echo '  make newest              run failing and passing projects with the newest releases of all tools (NEWEST=go runs one part)'
-	@echo '  make arm64               test internal/host and the pins in an emulated arm64 machine; needs Debian, qemu-system-arm and cpio'
+	@echo '  make arm64               test sim/host and the pins in an emulated arm64 machine; needs Debian, qemu-system-arm and cpio'
 	@echo '  make race-long           run all tests of the packages that use goroutines with the race detector'
 	@echo '  make fuzz                compare the checkers with a brute-force search; fuzz lost replies and crash recovery'
 	@echo '  make mutants             mutate the checkers and list the mutants that no test kills (MUTANTS=-help)'
@@ -303,8 +303,8 @@ readme-exact:
 overlay:
 	for release in $(RELEASE); do export LONG_TESTS=1 GOTOOLCHAIN=$$release; \
 		go test -count=1 -v -run=^TestPort ./sim/exact/overlay && \
-		go test -count=1 ./internal/host/bubbleclock ./internal/host/gotest ./internal/cli/codecov && \
-		go test -count=1 -run=ThreadsID ./internal/host/trap/child && \
+		go test -count=1 ./sim/internal/bubbleclock ./sim/host/gotest ./internal/cli/codecov && \
+		go test -count=1 -run=ThreadsID ./sim/host/trap/internal/child && \
 		go test -count=1 -failfast -timeout=30m -skip=^TestPort ./sim/exact/overlay || exit 1; done
 
 check: bin/lint
@@ -337,7 +337,7 @@ arm64:
 
 go-suite:
 	mkdir -p bin
-	GO_SUITE='$(GO_SUITE)' GO_SUITE_REPORT=$(CURDIR)/bin/go-suite.txt go test -count=1 -timeout=30m ./internal/host/trap -run=TestGoSuite
+	GO_SUITE='$(GO_SUITE)' GO_SUITE_REPORT=$(CURDIR)/bin/go-suite.txt go test -count=1 -timeout=30m ./sim/host/trap -run=TestGoSuite
 	cat bin/go-suite.txt
 
 settings:
@@ -348,7 +348,7 @@ settings:
 
 docs:
 	E2E_TESTS=1 go test -count=1 ./internal/repo/readme -run=Course -rewrite
-	go test -count=1 ./internal/host/trap -run=ReferencePage -rewrite
+	go test -count=1 ./sim/host/trap -run=ReferencePage -rewrite
 	go test -count=1 ./scenarios/internal/patterns -run=Manual -rewrite
 
 bench:

@@ -8,7 +8,7 @@
 // (node), the checks (checkers), or worker processes and files (scenarios/worker, scenarios/campaign).
 //
 // May import: what it puts together: its internal packages; sim and its parts; net, disk and clock, and their simulated
-// implementations; workloads; history; checkers and its parts; history/recorded, internal/host/view. Only the files named for ZooKeeper
+// implementations; workloads; history; checkers and its parts; history/recorded, sim/host/view. Only the files named for ZooKeeper
 // import node, wire or client, and scenario.go for the type of a field.
 //
 // Start reading at: Scenario, then Scenario.Draw and Run.

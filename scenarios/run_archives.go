@@ -3,13 +3,13 @@ package scenarios
 import (
 	"fmt"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
-	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
+	"github.com/zoobreak/zoobreak/sim/host/view"
 )
 
 // prepareArchives makes the archives that are missing. A run of the training plan shows which classes belong in them.

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/container"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
+	"github.com/zoobreak/zoobreak/sim/host/container"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // Command is a program that runs as a real process, on linux/amd64 or linux/arm64. It needs no tier B. It declares what it does by printing

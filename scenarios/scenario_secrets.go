@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
+	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
 // Secrets returns those of a scenario, with the ones that a run has found in its arguments. The outcome may be nil.

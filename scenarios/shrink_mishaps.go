@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
 
 // A program cannot see faults, but only their effects: a power loss of a server may have done no more than lose one reply.

@@ -3,9 +3,9 @@ package sim
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
 // ClientDid counts an event of a client that the world cannot see by itself, such as fault.OnRequest. For a clause

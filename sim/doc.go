@@ -6,10 +6,10 @@
 // Owns: World (kernel, network, disks, clocks, history), Process (start, kill, power loss, pause), and the execution
 // of fault clauses.
 //
-// Does not own: any service, the drawing of faults (sim/fault), or the running of guests (sim/guest, internal/host/trap).
+// Does not own: any service, the drawing of faults (sim/fault), or the running of guests (sim/guest, sim/host/trap).
 //
 // May import: the simulated implementations of net, disk and clock; clock/kernel, sim/fault, history, the parts of
-// internal/host/machine, internal/lib/rng; internal/defaults, history/recorded. Never node: the built-in servers
+// sim/host/machine, internal/lib/rng; sim/fault/defaults, history/recorded. Never node: the built-in servers
 // enter as any other service does.
 //
 // Start reading at: World, then Process, then faults.go, then the table in impose.go.

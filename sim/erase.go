@@ -2,7 +2,7 @@ package sim
 
 import (
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
 )
 
 // Erase cuts the power of a server, from 1, and empties its disk. It is no fault: the server is as before its first start,

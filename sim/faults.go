@@ -9,8 +9,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
 )
 
 // Events of the world in the kernel: clause arg begins, or ends, or a custom fault goes on; guest server arg exits, or restarts.

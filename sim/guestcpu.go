@@ -3,7 +3,7 @@ package sim
 import (
 	"time"
 
-	guestcpu "github.com/zoobreak/zoobreak/internal/host/machine/cpu"
+	guestcpu "github.com/zoobreak/zoobreak/sim/host/machine/cpu"
 )
 
 // cpuOf returns the processor of a guest, or nil if it cannot be slowed.

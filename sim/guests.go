@@ -5,7 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock/simclock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
 )
 
 // tenant is who lives on a machine, as faults see it.

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
 )
 
 // GuestServer is a server whose program is a guest. Faults select it like any other server. Those of the network always

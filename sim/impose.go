@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock/simclock"
-	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
 )
 
 // order is a clause that begins now: what it is to do, and where what it does is counted.

@@ -11,11 +11,11 @@ import (
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	guestcpu "github.com/zoobreak/zoobreak/internal/host/machine/cpu"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	guestcpu "github.com/zoobreak/zoobreak/sim/host/machine/cpu"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
 )
 
 // Server is how a service, or a client of our own, enters the world: one inbox, one event

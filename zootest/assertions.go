@@ -9,7 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/gotest"
+	"github.com/zoobreak/zoobreak/sim/host/gotest"
 )
 
 // failedRule is broken by a run in which t.Error, t.Fatal or the like is called.

@@ -8,9 +8,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/goclient"
-	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/sim/host/goclient"
+	"github.com/zoobreak/zoobreak/sim/host/gotest"
 )
 
 // This file is the test as one client, in a process of its own inside the simulation. processes.go starts it.

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/host/gotest"
+	"github.com/zoobreak/zoobreak/sim/host/gotest"
 )
 
 const generateInstead = `Let the hunt draw the inputs. They are then stored in the plan, and shrink with the faults:

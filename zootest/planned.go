@@ -8,11 +8,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/goclient"
+	"github.com/zoobreak/zoobreak/sim/host/goclient"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/host/planned"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/sim/host/planned"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 

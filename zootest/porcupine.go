@@ -7,8 +7,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/histories/usermodel"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/internal/lib/gojson"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // Linearizable checks each run against a Porcupine model. The model gets the calls that programs made through [Record] with

@@ -8,12 +8,12 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/host/callsites/golang"
-	"github.com/zoobreak/zoobreak/internal/host/goclient"
-	"github.com/zoobreak/zoobreak/internal/host/gotest"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/callsites/golang"
+	"github.com/zoobreak/zoobreak/sim/host/goclient"
+	"github.com/zoobreak/zoobreak/sim/host/gotest"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // This file gives the clients of a hunt their command, if they are processes. client.go is such a process.

@@ -7,12 +7,12 @@ import (
 	"os"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/neighbors"
 	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
 // tellKept tells the command zoobreak what has become of each saved plan, and hunts for nothing but what they showed.

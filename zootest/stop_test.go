@@ -11,7 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
 
 func TestAStepIsSelectedByTheReplyThatLedToIt(t *testing.T) {

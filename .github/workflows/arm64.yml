@@ -22,7 +22,7 @@ jobs:
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: sudo apt-get update && sudo apt-get install -y busybox musl-tools python3-kazoo libzookeeper-java libcurator-recipes-java libslf4j-java
       - run: go run ./cmd/zoobreak doctor --host
-      - run: go test -timeout=40m ./internal/host/... ./internal/repo/pins
+      - run: go test -timeout=40m ./sim/host/... ./internal/repo/pins
         if: ${{ !cancelled() }}
       - run: go test ./cmd/zoobreak -run 'AnotherArchitecture|FromFailureToRegressionTest'
         if: ${{ !cancelled() }}

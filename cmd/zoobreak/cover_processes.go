@@ -12,12 +12,12 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/zoobreak/zoobreak/internal/host/cover"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/sim/host/cover"
 )
 
 // coverageFolder, below --out, has the data files. In the project they would change the runs of a program that lists it.

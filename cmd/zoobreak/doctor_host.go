@@ -8,10 +8,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/zoobreak/zoobreak/internal/host/inputs"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
+	"github.com/zoobreak/zoobreak/sim/host/inputs"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // hostLine is the JSON line of doctor --host. It has all that a bug report about real processes needs to say of a machine.

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/host/container/store"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
@@ -18,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
+	"github.com/zoobreak/zoobreak/sim/host/container/store"
 )
 
 // scenariosEnv names the files of scenarios that a command has read, for its workers, and for itself in tier B.

@@ -7,12 +7,12 @@ import (
 	"runtime"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/internal/realrun"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // withoutSimulator returns the result of a test on a platform that has none, or nil. No pipeline may be green without having run.

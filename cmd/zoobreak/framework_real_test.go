@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 func TestWithoutTheSimulatorATestIsSkippedExceptInCI(t *testing.T) {

@@ -13,9 +13,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // saveOutput writes the output and the log files of a run's real processes into its directory.

@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 
 // openJournal opens that of a hunt, and says whether there is anything to resume, if that was asked for.

@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/readset"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/sim/host/readset"
 )
 
 // inputsOfShard returns the value of campaign.Result.Inputs.

@@ -1,5 +1,5 @@
 // Package crashmodel decides what a power loss leaves of changes that were not synced. The disk of the
-// built-in servers (disk/simdisk) and the disk of guests (internal/host/machine/fs) both use it.
+// built-in servers (disk/simdisk) and the disk of guests (sim/host/machine/fs) both use it.
 //
 // The page cache is gone. What is on the medium depends on what the file system had written back:
 //

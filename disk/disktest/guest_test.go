@@ -18,12 +18,12 @@ import (
 	"github.com/zoobreak/zoobreak/disk/disktest"
 	"github.com/zoobreak/zoobreak/disk/osdisk"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/guestfs"
-	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/lib/inbox"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/sim/host/guestfs"
+	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
 )
 
 // The disk of guests runs the suite under osdisk, which makes the same system calls on it as on a real one.

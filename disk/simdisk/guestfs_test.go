@@ -13,8 +13,8 @@ import (
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/crashmodel"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
-	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
 )
 
 // guestProcess carries out the operations of package disk on the disk of a guest.

@@ -4,7 +4,7 @@
 //
 // Owns: the syntax of frames and exceptions, the kinds of exceptions, and the list of well-known libraries.
 //
-// Does not own: which lines form one trace (internal/host/trap/lines), or the user's source files (internal/host/callsites).
+// Does not own: which lines form one trace (sim/host/trap/lines), or the user's source files (sim/callsites).
 //
 // May import: history.
 //

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

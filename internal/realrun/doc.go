@@ -8,7 +8,7 @@
 //
 // Owns: the real clock, processes, ports and temporary files of such a run; its debugger; which faults apply; which runs count.
 //
-// Does not own: the phases of a run (scenarios), what output and exits mean (internal/host/trap), or reports.
+// Does not own: the phases of a run (scenarios), what output and exits mean (sim/host/trap), or reports.
 //
 // May import: scenarios, sim, the simulated host, wire, and the packages that find and observe Apache's server.
 //

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // maxOutput bounds what the clients of a run may print, all of which is kept for its report.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
 // date is in UTC unless it names a zone, so it means the same on every machine.

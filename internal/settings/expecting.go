@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/defaults"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
 // UsualSeeds returns the default of seeds for a test of a framework, or for the command.

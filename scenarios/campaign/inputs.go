@@ -2,9 +2,9 @@ package campaign
 
 import (
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/abi"
-	"github.com/zoobreak/zoobreak/internal/host/inputs"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/host/abi"
+	"github.com/zoobreak/zoobreak/sim/host/inputs"
 )
 
 // inputsOf sums the real files that a run has read. It returns nil for a run without real processes, or without its history.

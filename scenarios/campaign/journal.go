@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/readset"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/sim/host/readset"
 )
 
 // Journal keeps what workers have answered, in the order in which a hunt has asked. A hunt asks the same again if it

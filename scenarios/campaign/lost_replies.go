@@ -1,9 +1,9 @@
 package campaign
 
 import (
-	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
+	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
 )
 
 // addWrites adds the call sites of an observing run to a seed, so that those which no seed has tried are counted too.

@@ -10,11 +10,11 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/zoobreak/zoobreak/internal/host/readset"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/sim/host/readset"
 )
 
 // resultFormat is the version of the files that this code writes and reads.

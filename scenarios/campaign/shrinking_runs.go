@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
+	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
 
 func hasFaults(p *scenarios.Plan) bool { return len(p.Faults)+len(p.Lasting) > 0 }

@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"unsafe"
 
-	"github.com/zoobreak/zoobreak/internal/host/abi"
+	"github.com/zoobreak/zoobreak/sim/host/abi"
 )
 
 // exchange swaps two directories, in one step on the file systems that can.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/effort"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
 )
 
 // A signature names a symptom, which different mistakes can share. Its variants are the failures whose reports point at different

@@ -12,12 +12,12 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"github.com/zoobreak/zoobreak/internal/host/container"
-	"github.com/zoobreak/zoobreak/internal/host/container/compose"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
+	"github.com/zoobreak/zoobreak/sim/host/container"
+	"github.com/zoobreak/zoobreak/sim/host/container/compose"
 )
 
 // composeFile names Compose files, and says what they cannot. A name or a list stands for File alone.

@@ -10,12 +10,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/host/container"
-	"github.com/zoobreak/zoobreak/internal/host/container/compose"
-	"github.com/zoobreak/zoobreak/internal/host/container/store"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/sim/host/container"
+	"github.com/zoobreak/zoobreak/sim/host/container/compose"
+	"github.com/zoobreak/zoobreak/sim/host/container/store"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // images is what a file says about container images as a whole.

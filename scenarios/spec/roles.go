@@ -14,12 +14,12 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/registers"
-	"github.com/zoobreak/zoobreak/internal/defaults"
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 
 // system is the part of a file that describes programs. It is not exported: Go programs use scenarios.Role.

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 
 // volumes are the shared directories of a role, each written as PATH or NAME:PATH, and its bind mounts, written as ./SOURCE:PATH.

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/readset"
+	"github.com/zoobreak/zoobreak/sim/host/readset"
 )
 
 // pathSet has paths of real files and directories.

@@ -11,12 +11,12 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
-	"github.com/zoobreak/zoobreak/internal/host/trap/affinity"
-	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/sim/divergence"
 	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/sim/host/trap/affinity"
+	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
 
 // Request asks a worker for one run.

@@ -3,7 +3,7 @@ package worker
 import (
 	"maps"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
+	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
 
 // Starts counts how the runs that could have a snapshot have started. That depends on the number of workers, unlike their results.

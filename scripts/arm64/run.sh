@@ -2,7 +2,7 @@
 # Runs one command in an emulated Debian arm64 machine, and exits with its exit code, or with 125 if it gave none.
 #
 #   scripts/arm64/run.sh python3 -c 'import platform; print(platform.machine())'
-#   GOARCH=arm64 go test -exec "$PWD/scripts/arm64/run.sh" ./internal/host/trap -run Threads
+#   GOARCH=arm64 go test -exec "$PWD/scripts/arm64/run.sh" ./sim/host/trap -run Threads
 #
 # The command runs as root in the current directory. The checkout is at its own path, and can be written. So is the folder
 # of the command, if that is an arm64 program of the host. Maven's local repository can be read. The machine forgets all

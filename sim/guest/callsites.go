@@ -10,9 +10,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/net/capture"
+	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
+	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
 )
 
 // dumpedGoroutine has its frames only in stack.

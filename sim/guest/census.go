@@ -7,8 +7,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // periods finds in which part of a run a goroutine was started, without a look at any stack before the census. With one

@@ -5,8 +5,8 @@ package guest
 import (
 	_ "unsafe" // for linkname
 
-	"github.com/zoobreak/zoobreak/internal/host/gotest"
 	"github.com/zoobreak/zoobreak/sim/exact"
+	"github.com/zoobreak/zoobreak/sim/host/gotest"
 )
 
 //go:linkname cleanupHook testing.exactCleanupHook

@@ -9,8 +9,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // Conn is a program's end of a simulated connection. It behaves as a connection of package net does on Linux, with the

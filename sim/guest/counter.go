@@ -3,7 +3,7 @@ package guest
 import (
 	"errors"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 	"github.com/zoobreak/zoobreak/sim/resource"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // View declares the program's current view of a node's data. The node must have had this data at some time, and once

@@ -7,8 +7,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // Dial connects to a server. Its type is that of a dialer of go-zookeeper/zk. A timeout

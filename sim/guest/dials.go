@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // dialer is a place in a program that dials.

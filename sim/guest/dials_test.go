@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
+	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
 )
 
 func TestTheLibraryOfADial(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
+	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
 )
 
 // memoryCall makes a system call on addresses, and returns the address that it returns.

@@ -3,7 +3,7 @@ package guest
 import (
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // DNS holds what faults have done to the names and addresses of a world. The zero value is a healthy one, and so is nil.

@@ -1,7 +1,7 @@
 // Package guest runs unmodified Go programs as processes of a simulated world, in a testing/synctest bubble. A program
 // under test needs only Process; the rest is for the simulator.
 //
-// It is a front end to internal/host/machine, which has the sockets, files and history of a host. This package adds the
+// It is a front end to sim/host/machine, which has the sockets, files and history of a host. This package adds the
 // blocking. A goroutine of a program posts a typed request to the inbox, and waits if it needs an answer. The driver,
 // which is the bubble's main goroutine and runs the kernel, applies the requests when all programs are blocked, in an
 // order that does not depend on the Go scheduler.
@@ -14,10 +14,10 @@
 // Owns: the bubble and its virtual time, the inbox, Process, the teardown and the census of leaks, and the watchdog
 // that explains why virtual time cannot pass.
 //
-// Does not own: the events (clock/kernel), the bytes in flight (net/simnet), the state of a host (internal/host/machine),
+// Does not own: the events (clock/kernel), the bytes in flight (net/simnet), the state of a host (sim/host/machine),
 // faults, or any check.
 //
-// May import: internal/host/machine and its parts, internal/host/guestfs, clock, clock/simclock, net, net/simnet, history,
+// May import: sim/host/machine and its parts, sim/host/guestfs, clock, clock/simclock, net, net/simnet, history,
 // history/tap, clock/kernel, sim/resource, sim/exact, internal/lib/rng; wire in zookeeper.go; history/factkind. It is
 // outside the pure zone.
 //

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	stored "github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/internal/host/delays"
+	"github.com/zoobreak/zoobreak/sim/host/delays"
 )
 
 func (p *Process) delays() *delays.Host { return p.spec.Delays }

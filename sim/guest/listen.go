@@ -7,8 +7,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // Host returns the host on which the process runs, "10.0.1.1": others reach there what it listens on.

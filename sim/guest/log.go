@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // Printf logs a line into the history. Its signature fits the logger interface of most client libraries.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // LookupHost is that of a net.Resolver, for the names of this world: "zk1" is the first server and "zookeeper" all of

@@ -10,8 +10,8 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/sim/exact"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // netConn adds to a Conn the other methods that the connections of package net pass on. It implements exact.Conn.

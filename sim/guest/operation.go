@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // Begin records the call of an operation that the program defines, such as a read of a replicated register, for

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
-	"github.com/zoobreak/zoobreak/internal/host/goclient"
+	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
+	"github.com/zoobreak/zoobreak/sim/host/goclient"
 )
 
 // ownProcess is the front end of a client that is a real process. It needs no bubble: the simulator answers its system calls.

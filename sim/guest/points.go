@@ -11,7 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // CrashPoints is the world's count of the crash points that a guest reaches: see sim.CrashPoints.
@@ -144,7 +144,7 @@ var standardSources = func() string {
 
 // ofProgram reports whether a frame is in neither the standard library nor the simulator.
 func ofProgram(f runtime.Frame) bool {
-	for _, simulator := range []string{"sim/guest.", "sim/exact.", "sim.", "internal/host/guestfs.", "internal/host/machine"} {
+	for _, simulator := range []string{"sim/guest.", "sim/exact.", "sim.", "sim/host/guestfs.", "sim/host/machine"} {
 		if strings.HasPrefix(f.Function, "github.com/zoobreak/zoobreak/"+simulator) {
 			return false
 		}

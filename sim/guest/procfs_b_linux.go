@@ -14,9 +14,9 @@ import (
 	"unsafe"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/machine/procfs"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/exact"
+	"github.com/zoobreak/zoobreak/sim/internal/procfs"
 )
 
 // Package syscall has no name for these on both architectures.

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"syscall"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // rawConn is the syscall.RawConn of a simulated socket. While a callback runs, it has a descriptor on

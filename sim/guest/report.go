@@ -2,7 +2,7 @@ package guest
 
 import (
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // Report records what a service of guests did, for timelines and checkers: a history.ServiceActed fact, or a

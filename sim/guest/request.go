@@ -3,7 +3,7 @@ package guest
 import (
 	"context"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // request is a typed value that a goroutine of a program hands to the driver through the inbox.

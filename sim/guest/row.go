@@ -4,7 +4,7 @@ import (
 	"context"
 	"reflect"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // Query reads state outside the service that the test models itself, such as a row of a database. The request

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/bubbleclock"
+	"github.com/zoobreak/zoobreak/sim/internal/bubbleclock"
 )
 
 // scheduler stands for the stock scheduler, which is fair by itself.

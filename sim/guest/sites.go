@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
+	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
 )
 
 // simulator is the import path of this module.

@@ -1,7 +1,7 @@
 package guest
 
 import (
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // awaitCPU pays for one read or write while the host is slow. The caller must hold no lock that the driver needs.

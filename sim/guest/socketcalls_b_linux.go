@@ -7,8 +7,8 @@ import (
 	"time"
 	"unsafe"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/sim/exact"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // socketCall handles a system call if it is on a descriptor that a rawConn has lent.

@@ -5,8 +5,8 @@ import (
 	"os"
 	"syscall"
 
-	"github.com/zoobreak/zoobreak/internal/host/guestfs"
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/guestfs"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // A unix socket of a guest with a disk has a file at its path. Programs change its mode, and it outlasts a kill,

@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
+	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
 )
 
 func TestTheFileOfAUnixSocketOutlastsAKill(t *testing.T) {

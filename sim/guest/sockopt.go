@@ -6,7 +6,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // The keep-alive settings that package net uses for a zero field of a net.KeepAliveConfig.

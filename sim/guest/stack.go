@@ -6,9 +6,9 @@ import (
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // stacks guards the socket stacks of all processes, and the state of their Conns. A package-level mutex is no preemption

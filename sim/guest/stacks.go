@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
+	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
 )
 
 // goroutine is one goroutine as runtime.Stack prints it.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // Eventually states whether a condition of this process, such as "I am listed", holds now. After the faults it must come to

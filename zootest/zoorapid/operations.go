@@ -8,8 +8,8 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/planned"
 	"github.com/zoobreak/zoobreak/internal/lib/gojson"
+	"github.com/zoobreak/zoobreak/sim/host/planned"
 	"github.com/zoobreak/zoobreak/workloads"
 	"github.com/zoobreak/zoobreak/zootest"
 )

@@ -6,7 +6,7 @@
 //
 // Does not own: the rule (checkers/programs).
 //
-// May import: clock, history, wire, internal/host/machine/socket.
+// May import: clock, history, wire, sim/host/machine/socket.
 //
 // Start reading at: Observer.Tap.
 package etcdtap

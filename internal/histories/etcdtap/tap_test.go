@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 func number(field, value uint64) []byte {

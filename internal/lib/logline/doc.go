@@ -2,7 +2,7 @@
 //
 // Owns: those formats, and the words that mention a failure.
 //
-// Does not own: which line explains a crash (internal/host/trap/lines), or which lines a report shows (reports).
+// Does not own: which line explains a crash (sim/host/trap/lines), or which lines a report shows (reports).
 //
 // May import: nothing.
 //

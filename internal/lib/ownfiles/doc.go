@@ -9,7 +9,7 @@
 //
 // Owns: the marks on such files and directories, their .gitignore, and how they are replaced.
 //
-// Does not own: what is in them, or the listing (internal/host/machine/image).
+// Does not own: what is in them, or the listing (sim/host/internal/image).
 //
 // May import: nothing of this project. It is outside the pure zone, because it reads and writes real files.
 //

@@ -6,7 +6,7 @@
 //
 // Owns: which values count as secrets, the encodings in which they are recognized, and their replacement.
 //
-// Does not own: where the values come from (scenarios/internal/runner, internal/host/container/compose), or how a masked
+// Does not own: where the values come from (scenarios/internal/runner, sim/host/container/compose), or how a masked
 // signature is matched (history/recorded).
 //
 // May import: nothing of this module. It is outside the pure zone, because it reads the environment and looks for real files.

@@ -18,9 +18,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
+	"github.com/zoobreak/zoobreak/sim/host/abi"
 )
 
 const pinned = "../compat/testdata/pinned"

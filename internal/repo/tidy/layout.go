@@ -14,7 +14,7 @@ const maxLines = 700
 
 // testingAllowed lists the packages that may import testing outside of _test.go files.
 var testingAllowed = []struct{ Path, Reason string }{
-	{"internal/host/gotest", "it watches the test of a worker"},
+	{"sim/host/gotest", "it watches the test of a worker"},
 	{"zootest", "its functions take a *testing.T"},
 	{"internal/testkit/testimage", "its functions take a testing.TB, and only tests import it"},
 	{"internal/testkit/netns", "its function takes a *testing.T, and only tests import it"},

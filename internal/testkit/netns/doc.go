@@ -3,7 +3,7 @@
 //
 // Owns: starting the test again in a new namespace, and bringing up loopback there.
 //
-// Does not own: the guards around real processes (internal/host/trap).
+// Does not own: the guards around real processes (sim/host/trap).
 //
 // May import: internal/testkit/testlog.
 //

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"unsafe"
 
-	"github.com/zoobreak/zoobreak/internal/host/abi"
+	"github.com/zoobreak/zoobreak/sim/host/abi"
 )
 
 // childEnv makes a test binary the child. A seccomp filter cannot be removed, so the test's own process must not try one.

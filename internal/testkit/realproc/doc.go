@@ -5,7 +5,7 @@
 //
 // Does not own: the check that users get (trap.Available), and network namespaces (netns).
 //
-// May import: internal/host/abi.
+// May import: sim/host/abi.
 //
 // Start reading at: Need.
 package realproc

@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"unsafe"
 
-	"github.com/zoobreak/zoobreak/internal/host/abi"
+	"github.com/zoobreak/zoobreak/sim/host/abi"
 )
 
 func askKernel() (missing string, err error) {

@@ -2,7 +2,7 @@
 //
 // Owns: nothing that the product uses.
 //
-// Does not own: reading images (internal/host/container/store).
+// Does not own: reading images (sim/host/container/store).
 //
 // May import: go-containerregistry, testify.
 //

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/zkdata"
+	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

@@ -9,9 +9,9 @@
 // list of known bugs.
 //
 // Does not own: finding the installation (internal/zookeeper/apachezk), the file formats (node/zkdata), running a process
-// (internal/host/trap), or the drawing of plans (scenarios).
+// (sim/host/trap), or the drawing of plans (scenarios).
 //
-// May import: internal/host/abi, checkers, client, history, wire, node/tree, node/quorum, node/zkdata, the machine's sockets and files, and the interfaces
+// May import: sim/host/abi, checkers, client, history, wire, node/tree, node/quorum, node/zkdata, the machine's sockets and files, and the interfaces
 // of clock, net and disk.
 //
 // Start reading at: Observer, then order.go, then Checkers. causes.go names a finding after a known bug.

@@ -9,8 +9,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

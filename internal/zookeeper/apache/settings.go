@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/engine"
-	"github.com/zoobreak/zoobreak/internal/host/abi"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/node/quorum"
+	"github.com/zoobreak/zoobreak/sim/host/abi"
 )
 
 // The ports of a server.

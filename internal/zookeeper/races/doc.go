@@ -11,7 +11,7 @@
 //
 // Does not own: classes of requests (caveats), or drawing the faults (scenarios/internal/patterns).
 //
-// May import: clock, history, history/outcome, wire, sim/fault, clock/kernel, internal/zookeeper/caveats.
+// May import: clock, history, history/outcome, wire, sim/fault, clock/kernel, sim/fault/caveats.
 //
 // Start reading at: Gate.
 package races

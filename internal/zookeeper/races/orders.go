@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
 
 // countOrders counts the conflicting requests that came between a request and its client's previous one. In a program that

@@ -9,8 +9,8 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
-	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/machine/cpu"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // Run is what the clients of one run share.

@@ -14,7 +14,7 @@
 // Does not own: the fields of the file (scenarios/spec), timeouts and the history (scenarios/internal/driver), or the
 // framing of replies (history/traffic/protocol).
 //
-// May import: clock, internal/histories/workload, internal/host/machine/cpu, internal/host/machine/socket,
+// May import: clock, internal/histories/workload, sim/host/machine/cpu, sim/host/machine/socket,
 // history/traffic/protocol, clock/kernel.
 //
 // Start reading at: Client.Call, then redis.go.

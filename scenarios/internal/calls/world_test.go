@@ -12,11 +12,11 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
-	"github.com/zoobreak/zoobreak/internal/host/machine/cpu"
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
+	"github.com/zoobreak/zoobreak/sim/host/machine/cpu"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // A scripted reply may end with one of these, which says what the server does next.

@@ -5,7 +5,7 @@
 //
 // Does not own: the plans that are tried (scenarios). A wrong clue costs a run, and never changes a verdict.
 //
-// May import: history, history/outcome, sim/fault, clock and internal/zookeeper/caveats.
+// May import: history, history/outcome, sim/fault, clock and sim/fault/caveats.
 //
 // Start reading at: Read.
 package clues

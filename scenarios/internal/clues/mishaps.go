@@ -1,6 +1,6 @@
 package clues
 
-import "github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+import "github.com/zoobreak/zoobreak/sim/fault/caveats"
 
 // LikelyMishaps orders mishaps as Suspects orders faults. It leaves out those after the last evidence.
 func LikelyMishaps(mishaps []caveats.Mishap, evidence []Event) (likely []caveats.Mishap) {

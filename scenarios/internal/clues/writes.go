@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
 
 // sentAt returns when the write was sent that has changed a node, as a timetable has it. It is 0 for any other fact.

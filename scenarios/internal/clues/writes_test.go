@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
+	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
 
 func TestACitedChangeHasTheClassOfItsOwnRequest(t *testing.T) {

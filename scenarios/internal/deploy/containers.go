@@ -3,7 +3,7 @@ package deploy
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/host/container"
+	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
 // Compose describes a Compose file that has been read.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/container"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
+	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
 // ZooKeeper names the role of the ensemble that runs beside the user's servers.

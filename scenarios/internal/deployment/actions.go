@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 
 // action performs one action of a scenario file.

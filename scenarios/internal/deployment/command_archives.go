@@ -8,9 +8,9 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
-	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
+	"github.com/zoobreak/zoobreak/sim/host/view"
 )
 
 // Archives are the class-data archives of a scenario's Java programs, by role.

@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // transcript is the whole output of a host, over all its incarnations. The run's budget bounds it.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // prober makes attempts until the service works: the probe's command, the final reader of a workload, or the built-in probe.

@@ -5,13 +5,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/cover"
-	"github.com/zoobreak/zoobreak/internal/host/machine"
-	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/capture"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -20,6 +13,13 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/sim/host/cover"
+	"github.com/zoobreak/zoobreak/sim/host/machine"
+	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 	"github.com/zoobreak/zoobreak/sim/resource"
 )
 

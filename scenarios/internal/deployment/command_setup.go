@@ -6,7 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // setupFailed ends the run with a set-up error of a guest, and reports whether it has. A death that a fault may have

@@ -2,15 +2,15 @@ package deployment
 
 import (
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
 	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 

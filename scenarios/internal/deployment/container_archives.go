@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 
 // dumpArchives ends a training run. Without its archive a role is only slower.

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/host/container"
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/sim/host/container"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
 )
 
 // processName is HostName, but a service of a Compose file keeps its name.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 
 // warnOfDebugger looks at the variables too, because launch scripts take the JVM's options from there.

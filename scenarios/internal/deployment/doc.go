@@ -5,7 +5,7 @@
 // clients report with what the simulator saw (workload*.go, client*.go).
 //
 // Does not own: the order of a run's phases (runner), what a scenario file says (deploy), or decisions about restarts and
-// exits (internal/host/supervisor).
+// exits (sim/host/supervisor).
 //
 // May import: sim, history, the simulated host, internal/traffic, and resolved, deploy, driver, calls and runchecks. It
 // reaches its run only through the interface World.

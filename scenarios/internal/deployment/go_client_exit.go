@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/goclient"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
+	"github.com/zoobreak/zoobreak/sim/host/goclient"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
 )
 
 // A client that exits with 0 before Hunt has skipped its test, or has no subtest of that name. Package testing says which only

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/callsites/goroutines"
-	"github.com/zoobreak/zoobreak/internal/host/goclient"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
+	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
+	"github.com/zoobreak/zoobreak/sim/host/goclient"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // The steps of a run for the clients of a Go test that are real processes. Without such clients they do nothing.

@@ -2,8 +2,8 @@ package deployment
 
 import (
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
+	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // watchWrites returns nil unless the run watches the writes of a process.

@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/host/trap/lines"
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
-	"github.com/zoobreak/zoobreak/internal/host/view"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/sim/host/trap/lines"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
+	"github.com/zoobreak/zoobreak/sim/host/view"
 )
 
 // place is where a process is in its world.

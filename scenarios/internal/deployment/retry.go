@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
 )
 
 // attemptResult is how one attempt of a readiness check has ended.

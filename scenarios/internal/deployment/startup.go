@@ -8,8 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // ProbeFailsAlone ends a start in which the probe stood in for a ready command, and never succeeded.

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // taskHost returns the machine of a role that runs once. No fault selects it.

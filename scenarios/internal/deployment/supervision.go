@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock/kernel"
-	"github.com/zoobreak/zoobreak/internal/host/container"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/sim/host/container"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
 )
 
 func (d *Deployment) addSupervisor() {

@@ -6,12 +6,12 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
-	"github.com/zoobreak/zoobreak/internal/host/trap/program"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
+	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 
 // readyCheck is one attempt to see whether a process is ready: by a port, a URL, a command or its container. It never blocks.

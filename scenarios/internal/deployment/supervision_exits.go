@@ -10,13 +10,13 @@ import (
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/machine/fs"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // supervise lets the supervisor rule on the exits of a server. It also sees which servers one that serves tries to reach.

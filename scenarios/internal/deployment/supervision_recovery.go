@@ -7,8 +7,8 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // Whatever was ready before the faults must be ready again after them.

@@ -1,8 +1,8 @@
 package deployment
 
 import (
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
 	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
 // connectStringVariable has the addresses of the servers in the environment of a command.

@@ -3,12 +3,12 @@
 //
 // Owns: the protocol, the operations of plans, timeouts and restarts, and when a driver's mistake makes a run undecided.
 //
-// Does not own: which calls are made (internal/histories/workload), the processes (internal/host/trap), or how a
+// Does not own: which calls are made (internal/histories/workload), the processes (sim/host/trap), or how a
 // built-in call is sent (scenarios/internal/calls).
 //
 // May import: checkers, clock, history, history/outcome, internal/histories/collections, internal/histories/workload,
 // internal/histories/transactions, scenarios/internal/calls, scenarios/internal/runchecks,
-// history/engine, internal/host/machine/record, internal/lib/rng, sim/fault, clock/kernel, workloads.
+// history/engine, sim/host/machine/record, internal/lib/rng, sim/fault, clock/kernel, workloads.
 //
 // Start reading at: protocol.go, then Client.
 package driver

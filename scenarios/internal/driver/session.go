@@ -13,8 +13,8 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
-	"github.com/zoobreak/zoobreak/internal/host/machine/record"
 	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // Run is what the clients and the final reader of one run share.

@@ -12,8 +12,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/internal/histories/usermodel"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
+	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
 )
 
 // testFailed is the rule of a Go test's own assertions.

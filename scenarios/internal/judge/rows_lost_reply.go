@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
+	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
 )
 
 // lostConnection excuses an existing test that fails with the error of the connection which the fault lostreply has reset.

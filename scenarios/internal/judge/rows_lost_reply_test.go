@@ -9,7 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
+	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
 )
 
 func afterLostReply() *story {

@@ -6,7 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
+	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
 )
 
 // The rows about what a test has not declared to be wrong.

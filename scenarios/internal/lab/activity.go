@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
-	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
+	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
 
 // Activity is what the workers have done. It depends on real time and on their number.

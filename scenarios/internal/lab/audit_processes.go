@@ -8,9 +8,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
+	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
 
 // Real processes keep nothing from one run to the next but snapshots, and an audit costs several restored runs. So only a

@@ -1,8 +1,8 @@
 package onapache
 
 import (
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 // Beside observes an ensemble that runs beside a user's servers, for the sake of its clients. The ensemble is not under test.

@@ -7,12 +7,12 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/host/machine/socket"
-	"github.com/zoobreak/zoobreak/internal/host/trap"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
 	"github.com/zoobreak/zoobreak/wire"
 )
 

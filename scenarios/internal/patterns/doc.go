@@ -6,8 +6,8 @@
 //
 // Does not own: what a fault does (sim/fault), the order of a seed's runs (scenarios/internal/planner), or the rest of a plan (scenarios).
 //
-// May import: clock, sim/fault, wire, workloads, internal/defaults, internal/lib/rng, history/opname,
-// internal/zookeeper/caveats, scenarios/internal/aim.
+// May import: clock, sim/fault, wire, workloads, sim/fault/defaults, internal/lib/rng, history/opname,
+// sim/fault/caveats, scenarios/internal/aim.
 //
 // Start reading at: Pattern, then System.Draw.
 package patterns

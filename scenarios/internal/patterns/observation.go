@@ -5,10 +5,10 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/histories/silence"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	triggers "github.com/zoobreak/zoobreak/scenarios/internal/aim"
+	"github.com/zoobreak/zoobreak/sim/fault/caveats"
+	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
 )
 
 // Observation is what a run shows of the programs under test. Its times count like those of faults.

@@ -2,8 +2,8 @@ package patterns
 
 import (
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
 // A crowded plan can hide a bug that one fault shows, since a later fault repairs the damage, and its finding takes many runs

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/fault/caveats"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
 // The mistakes that survive a review need a fault at one rare step, and often a second one on the path that the first has

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
 // Some requests become part of Scenario.Story, which users may wrap or clear. Such a story draws its faults for every seed,

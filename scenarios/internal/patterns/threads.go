@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/host/delays"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/host/delays"
 )
 
 var needsThreads = Need{"`threads`", func(s *System) bool { return s.Threads }}

@@ -3,8 +3,8 @@ package patterns
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
 
 // AfterWarmUp returns the faults of a pattern's own run as they are if it branches when the clients are warm: those that wait

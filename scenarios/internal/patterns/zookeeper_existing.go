@@ -1,8 +1,8 @@
 package patterns
 
 import (
-	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
 )
 
 // oneLostReply has no slow threads beside it, so that a failure has one cause.

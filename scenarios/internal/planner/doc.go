@@ -10,7 +10,7 @@
 // Does not own: the table of patterns (scenarios/internal/patterns), the rest of a plan (scenarios), or making the runs and
 // merging their outcomes (scenarios/campaign).
 //
-// May import: scenarios/internal/patterns, internal/defaults.
+// May import: scenarios/internal/patterns, sim/fault/defaults.
 //
 // Start reading at: Planner.Next.
 package planner

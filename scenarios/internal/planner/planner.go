@@ -3,8 +3,8 @@ package planner
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/defaults"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
 // Run names a plan, apart from what that aims by.

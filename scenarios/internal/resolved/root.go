@@ -2,9 +2,9 @@ package resolved
 
 import (
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/host/machine"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/sim/host/machine"
 )
 
 // Root is the randomness of a start-up of real processes. Consecutive seeds share one, and branch where it ends, so a worker

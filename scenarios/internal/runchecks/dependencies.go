@@ -10,8 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/internal/host/supervisor"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
+	"github.com/zoobreak/zoobreak/sim/host/supervisor"
 )
 
 // Dependencies has, for the number of each server, the servers that it depends on.

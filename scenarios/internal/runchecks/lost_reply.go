@@ -6,7 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/lostreply"
+	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
 )
 
 var lostReplyRule = processRule(lostreply.Rule, outcome.Bug, checkers.Safety,

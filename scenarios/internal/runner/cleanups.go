@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/gotest"
+	"github.com/zoobreak/zoobreak/sim/host/gotest"
 )
 
 // cleanupPatience is the least time that one cleanup gets, and that the servers get to return before theirs.

@@ -3,8 +3,8 @@ package runner
 import (
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/host/stagger"
 	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/sim/host/stagger"
 )
 
 // setSkew puts the guest's wall clock ahead for the whole run. In tier A the guest starts late instead.

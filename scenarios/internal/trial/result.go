@@ -6,14 +6,14 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/cli/codecov"
-	"github.com/zoobreak/zoobreak/internal/host/trap/tape"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/caveats"
 	"github.com/zoobreak/zoobreak/scenarios/card"
 	"github.com/zoobreak/zoobreak/scenarios/coverage"
 	"github.com/zoobreak/zoobreak/scenarios/internal/clues"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/scenarios/recovery"
+	"github.com/zoobreak/zoobreak/sim/fault/caveats"
+	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
 
 // Result is all that a trial gives. Several trials may get the same one, so nobody changes its outcome.

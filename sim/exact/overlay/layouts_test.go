@@ -21,7 +21,7 @@ var mirrors = []struct {
 	file   string
 	fields map[string]string
 }{
-	{"internal/host/bubbleclock/runtime.go", map[string]string{
+	{"sim/internal/bubbleclock/runtime.go", map[string]string{
 		"timer.isFake":           "runtime timeTimer.isFake",
 		"timer.when":             "runtime timeTimer.when",
 		"timer.period":           "runtime timeTimer.period",
@@ -42,8 +42,8 @@ var mirrors = []struct {
 
 // offsets are the fields whose offsets our code has as numbers. The first group of a pattern is that number.
 var offsets = []struct{ file, pattern, field string }{
-	{"internal/host/trap/child/internal/arch/self_linux_amd64.s", `#define g_m (\d+)`, "runtime g.m"},
-	{"internal/host/trap/child/internal/arch/self_linux_arm64.s", `#define g_m (\d+)`, "runtime g.m"},
+	{"sim/host/trap/internal/child/internal/arch/self_linux_amd64.s", `#define g_m (\d+)`, "runtime g.m"},
+	{"sim/host/trap/internal/child/internal/arch/self_linux_arm64.s", `#define g_m (\d+)`, "runtime g.m"},
 	{limitsFile, `RWMutexLock:\s+return semaphore - (\d+)`, "sync RWMutex.writerSem"},
 	{limitsFile, `RWMutexRLock:\s+return semaphore - (\d+)`, "sync RWMutex.readerSem"},
 	{limitsFile, `}\s+return semaphore - (\d+)`, "internal/sync Mutex.sema"},
@@ -145,8 +145,8 @@ func TestAMovedFieldIsNamed(t *testing.T) {
 	}
 	l := newLibrary(dir, files)
 	require.Equal(t, []string{
-		"internal/host/trap/child/internal/arch/self_linux_amd64.s: the offset of runtime g.m is 56, not 48",
-		"internal/host/trap/child/internal/arch/self_linux_arm64.s: the offset of runtime g.m is 56, not 48",
+		"sim/host/trap/internal/child/internal/arch/self_linux_amd64.s: the offset of runtime g.m is 56, not 48",
+		"sim/host/trap/internal/child/internal/arch/self_linux_arm64.s: the offset of runtime g.m is 56, not 48",
 	}, movedOffsets(t, l))
 	moved := strings.Join(movedMirrors(t, l), "\n")
 	require.Contains(t, moved, "but runtime synctestBubble.now has")

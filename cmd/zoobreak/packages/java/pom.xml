@@ -146,7 +146,7 @@
           <consoleOutput>true</consoleOutput>
           <sourceDirectories>
             <directory>${project.basedir}/src</directory>
-            <directory>${project.basedir}/../../../../internal/host/cover/tools</directory>
+            <directory>${project.basedir}/../../../../sim/host/cover/tools</directory>
             <directory>${project.basedir}/../../../../bench/curator/src/main</directory>
             <directory>${project.basedir}/../../../../bench/reported/programs</directory>
             <directory>${project.basedir}/../../../../examples/bookkeeper</directory>

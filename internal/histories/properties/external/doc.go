@@ -6,7 +6,7 @@
 //
 // Does not own: when a function is called, or what its failure means (internal/histories/properties).
 //
-// May import: internal/host/abi, history, internal/histories/properties, recorded and wordline, and internal/lib/lifeline.
+// May import: sim/host/abi, history, internal/histories/properties, recorded and wordline, and internal/lib/lifeline.
 //
 // Start reading at: Checker.
 package external

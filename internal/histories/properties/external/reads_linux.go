@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"unsafe"
 
-	"github.com/zoobreak/zoobreak/internal/host/abi"
+	"github.com/zoobreak/zoobreak/sim/host/abi"
 )
 
 // The numbers of seccomp(2) and seccomp_unotify(2).
