@@ -2,7 +2,7 @@
 
 # The packages that use goroutines, and their test suites. The rest is single-threaded, which internal/repo/tidy enforces.
 RACE_PACKAGES = $(addprefix ./,client client/clienttest client/dial client/realtime client/runtimetest clock/clocktest clock/wall cmd/zoobreak disk/disktest \
-	disk/osdisk examples/database examples/webapp internal/histories/properties/external internal/lib/inbox internal/realrun net/memnet net/nettest net/tcp node/host reports/ui scenarios scenarios/campaign \
+	disk/osdisk examples/database examples/webapp checkers/properties/external internal/lib/inbox internal/realrun net/memnet net/nettest net/tcp node/host reports/ui scenarios scenarios/campaign \
 	scenarios/play/web scenarios/worker server/... sim/guest sim/proc workloads/guest zooserver zootest/...)
 
 # Most tests of these run the simulator on one thread, where the race detector finds nothing and costs ten times as much.

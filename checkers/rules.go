@@ -3,8 +3,8 @@ package checkers
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/declared"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/declared"
 )
 
 // Severity says what a broken rule costs.

@@ -3,7 +3,7 @@ package explain
 import (
 	"fmt"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
+	"github.com/zoobreak/zoobreak/checkers/defects"
 )
 
 const defect = "defect"

@@ -1,12 +1,12 @@
 package explain
 
 import (
+	"github.com/zoobreak/zoobreak/checkers/collections"
+	"github.com/zoobreak/zoobreak/checkers/habits"
 	"github.com/zoobreak/zoobreak/checkers/jepsenmodels"
-	"github.com/zoobreak/zoobreak/internal/histories/collections"
-	"github.com/zoobreak/zoobreak/internal/histories/optional"
-	"github.com/zoobreak/zoobreak/internal/histories/properties"
-	"github.com/zoobreak/zoobreak/internal/histories/transactions"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
+	"github.com/zoobreak/zoobreak/checkers/optional"
+	"github.com/zoobreak/zoobreak/checkers/properties"
+	"github.com/zoobreak/zoobreak/checkers/transactions"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/isolation"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/isolation"
 )
 
 // Transactions draws the transactions of an anomaly, and the cycle between them if it is one. Each line begins with some spaces.

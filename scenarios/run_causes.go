@@ -1,11 +1,11 @@
 package scenarios
 
 import (
+	"github.com/zoobreak/zoobreak/checkers/defects"
+	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/defects"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
 // relateFindings says which findings are a library's defect, which follow from another, and which are in a dependency. It changes

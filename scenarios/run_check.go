@@ -4,13 +4,13 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/judge"
+	"github.com/zoobreak/zoobreak/checkers/optional"
+	"github.com/zoobreak/zoobreak/checkers/runchecks"
+	"github.com/zoobreak/zoobreak/checkers/silence"
+	"github.com/zoobreak/zoobreak/checkers/usermodel"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/optional"
-	"github.com/zoobreak/zoobreak/internal/histories/silence"
-	"github.com/zoobreak/zoobreak/internal/histories/usermodel"
-	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
 // check adds the results of everything but the cross-checks to an outcome, and returns what the judge needs beside them.

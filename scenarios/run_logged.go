@@ -3,9 +3,9 @@ package scenarios
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
 // runAndReadLogs runs a plan of real processes. If it passes, but they have logged a programming error after a fault, a second run

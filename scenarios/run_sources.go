@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/internal/histories/properties"
 )
 
 // externalProperties returns the properties that are written in other languages.

@@ -3,11 +3,11 @@ package scenarios
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
+	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
 // settle has the judge rule on the results of all checkers, and sets the verdict of the run.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers/invariants"
+	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/client/native"
 	"github.com/zoobreak/zoobreak/clock"
@@ -20,7 +21,6 @@ import (
 	"github.com/zoobreak/zoobreak/node/host"
 	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/node/txnlog"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/scenarios/internal/simserver"
 	"github.com/zoobreak/zoobreak/sim"

@@ -5,8 +5,8 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"github.com/zoobreak/zoobreak/checkers/usermodel"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/usermodel"
 	"github.com/zoobreak/zoobreak/internal/lib/gojson"
 	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )

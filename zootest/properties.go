@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/internal/histories/properties"
 )
 
 // Tree is the committed state of ZooKeeper, as a property sees it. It is read-only, and valid until the property returns.

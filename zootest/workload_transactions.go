@@ -7,8 +7,8 @@ import (
 	"iter"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/histories/isolation"
-	"github.com/zoobreak/zoobreak/internal/histories/transactions"
+	"github.com/zoobreak/zoobreak/checkers/isolation"
+	"github.com/zoobreak/zoobreak/checkers/transactions"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 )
 

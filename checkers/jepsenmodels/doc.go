@@ -6,7 +6,7 @@
 //
 // Does not own: reading (jepsen), or the search for an order (linearize).
 //
-// May import: history/jepsen, internal/histories/linearize, history/outcome.
+// May import: history/jepsen, checkers/internal/linearize, history/outcome.
 //
 // Start reading at: Check, then the table in models.go.
 package models

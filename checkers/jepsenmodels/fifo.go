@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/internal/linearize"
 	"github.com/zoobreak/zoobreak/history/jepsen"
-	"github.com/zoobreak/zoobreak/internal/histories/linearize"
 )
 
 var linFIFO = rule{"LIN-fifo-queue", "Enqueues and dequeues have one order that respects real time, in which each dequeue returns the oldest element."}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/internal/linearize"
 	"github.com/zoobreak/zoobreak/history/jepsen"
-	"github.com/zoobreak/zoobreak/internal/histories/linearize"
 )
 
 var linKV = rule{"LIN-kv", "The operations on a key have one order that respects real time, in which each get returns the key's value."}

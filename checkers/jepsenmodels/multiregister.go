@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/internal/linearize"
 	"github.com/zoobreak/zoobreak/history/jepsen"
-	"github.com/zoobreak/zoobreak/internal/histories/linearize"
 )
 
 var linMultiRegister = rule{"LIN-multi-register", "Transactions have one order that respects real time, in which each read returns what was written last."}

@@ -1,8 +1,8 @@
 package models
 
 import (
+	"github.com/zoobreak/zoobreak/checkers/internal/linearize"
 	"github.com/zoobreak/zoobreak/history/jepsen"
-	"github.com/zoobreak/zoobreak/internal/histories/linearize"
 )
 
 var (

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/internal/linearize"
 	"github.com/zoobreak/zoobreak/history/jepsen"
-	"github.com/zoobreak/zoobreak/internal/histories/linearize"
 )
 
 var linRegister = rule{"LIN-register", "Reads and writes of a register have one order that respects real time, in which each read returns what was written last."}

@@ -9,10 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/checkers/isolation"
+	"github.com/zoobreak/zoobreak/checkers/transactions"
 	"github.com/zoobreak/zoobreak/history/jepsen"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/isolation"
-	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 )
 
 // forModels reports whether a flag is given that only other histories than list-append have.

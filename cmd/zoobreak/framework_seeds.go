@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/regression"
-	"github.com/zoobreak/zoobreak/internal/verdict"
 )
 
 // showSeeds adds the hunt to the result, and gives the test its verdict. The error says that the runs cannot be trusted.

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/zoobreak/zoobreak/checkers/properties/external"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/properties/external"
 	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/worker"

@@ -3,9 +3,9 @@ package main
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/verdict"
 )
 
 // exitWith returns the error by which a command exits with the verdict on its results, or nil for a pass. The error has

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/zoobreak/zoobreak/internal/histories/isolation"
+	"github.com/zoobreak/zoobreak/checkers/isolation"
 
 	"github.com/stretchr/testify/require"
 )

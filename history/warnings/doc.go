@@ -9,7 +9,7 @@
 //   - A mode that cannot work on a runtime gives [ModeLost], of the kind [ToolchainLimit]. Add it to the warnings of the run, or
 //     to those of the test. The libraries of frameworks pass "--warn toolchain-limit=TEXT".
 //
-// "checks: all" is frozen too. A new optional checker gives warnings of Level2 (internal/histories/optional).
+// "checks: all" is frozen too. A new optional checker gives warnings of Level2 (checkers/optional).
 //
 // Owns: the kinds, their rows, groups and levels, and the name under which a warning is accepted.
 //

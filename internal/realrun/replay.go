@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/verdict"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
 	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 	"github.com/zoobreak/zoobreak/scenarios"

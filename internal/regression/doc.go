@@ -3,7 +3,7 @@
 //
 // Owns: that sequence, when a plan is written, its Result, and the sentences that say what a result proves.
 //
-// Does not own: running plans or seeds (scenarios/campaign), the verdict (internal/verdict), which files belong to a test,
+// Does not own: running plans or seeds (scenarios/campaign), the verdict (checkers/verdict), which files belong to a test,
 // or showing a result (zootest, cmd/zoobreak).
 //
 // May import: scenarios with campaign and worker, history, sim/fault, and internal packages.

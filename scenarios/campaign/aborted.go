@@ -3,10 +3,10 @@ package campaign
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
 // A finding such as a panic ends its run before most rules are checked. Accepting it must not make that run a pass.

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
-	"github.com/zoobreak/zoobreak/internal/verdict"
 )
 
 // Acceptance says that findings of a rule are no failure, and why: hunts go on behind a known limitation.

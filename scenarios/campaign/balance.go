@@ -3,10 +3,10 @@ package campaign
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 )
 
 // The entries of a seed's runs reach the summary apart from its findings and warnings. An entry counts as reported or accepted

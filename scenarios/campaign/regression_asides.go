@@ -5,10 +5,10 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 )
 
 // asides collects what the neighbors of a saved plan show other than its failure. They run at the same time.

@@ -3,9 +3,9 @@ package campaign
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 )
 
 // Unproven is what a pass must not list as checked, because a violation of it was accepted or only warned of.

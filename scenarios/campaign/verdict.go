@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/histories/declared"
-	"github.com/zoobreak/zoobreak/internal/verdict"
+	"github.com/zoobreak/zoobreak/checkers/declared"
+	"github.com/zoobreak/zoobreak/checkers/verdict"
 )
 
 // scenarioTally is what the verdict on one scenario of a hunt rests on.

@@ -5,11 +5,11 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
 // maxWarnings bounds the warnings of one kind about the runs of one scenario. A program may word each error differently.

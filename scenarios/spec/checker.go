@@ -3,7 +3,7 @@ package spec
 import (
 	"errors"
 
-	"github.com/zoobreak/zoobreak/internal/histories/properties/external"
+	"github.com/zoobreak/zoobreak/checkers/properties/external"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 )
 
 // The limits of a file's settle time.

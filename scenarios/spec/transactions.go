@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/histories/isolation"
+	"github.com/zoobreak/zoobreak/checkers/isolation"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 )
 

@@ -5,7 +5,7 @@
 //
 // Does not own: the data and the text reports of a finding. Package campaign writes those, without a plotting library.
 //
-// May import: reports, reports/plots, scenarios, scenarios/campaign, history/outcome, pcapng, ownfiles and internal/histories/declared.
+// May import: reports, reports/plots, scenarios, scenarios/campaign, history/outcome, pcapng, ownfiles and checkers/declared.
 //
 // Start reading at: Plots.
 package reportdir

@@ -4,10 +4,10 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/transactions"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/history/opname"
-	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 )
 
 // The names of calls.

@@ -3,10 +3,10 @@
 //
 // Owns: the loop of a client, the mix of calls, their values, the final read and its wait, and the choice of checkers.
 //
-// Does not own: how a call is made or awaited, or the rules (internal/histories/collections, checkers/registers).
+// Does not own: how a call is made or awaited, or the rules (checkers/collections, checkers/registers).
 //
-// May import: checkers, checkers/registers, history, history/edn, internal/histories/collections,
-// internal/histories/isolation, history/opname, internal/histories/transactions, history/engine, internal/lib/rng.
+// May import: checkers, checkers/registers, history, history/edn, checkers/collections,
+// checkers/isolation, history/opname, checkers/transactions, history/engine, internal/lib/rng.
 //
 // Start reading at: Run.Serve, then Run.Finish.
 package workload

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/zoobreak/zoobreak/checkers/transactions"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/opname"
-	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 )
 
 // lossesOfTransactions counts each append as a write. A transaction that reads its own append has read nothing back: it

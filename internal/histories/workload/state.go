@@ -3,9 +3,9 @@ package workload
 import (
 	"strconv"
 
+	"github.com/zoobreak/zoobreak/checkers/transactions"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/engine"
-	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 )
 
 // State is what the clients of one run share. It survives their restarts. The zero value is ready to use.

@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/transactions"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/opname"
-	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 )
 
 // Transactions come in rounds, in which all clients run theirs without a pause. That makes them overlap, and bounds their number

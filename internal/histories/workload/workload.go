@@ -4,10 +4,10 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/collections"
+	"github.com/zoobreak/zoobreak/checkers/isolation"
 	"github.com/zoobreak/zoobreak/checkers/registers"
-	"github.com/zoobreak/zoobreak/internal/histories/collections"
-	"github.com/zoobreak/zoobreak/internal/histories/isolation"
-	"github.com/zoobreak/zoobreak/internal/histories/transactions"
+	"github.com/zoobreak/zoobreak/checkers/transactions"
 )
 
 // Kind names a workload.

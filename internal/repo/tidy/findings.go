@@ -9,7 +9,7 @@ import (
 )
 
 // judgePackage alone may remove a finding or change its class. All other code only adds findings and checks.
-const judgePackage = "scenarios/internal/judge"
+const judgePackage = "checkers/judge"
 
 // releasedWriters are the released functions that do so too, each with the declaration that does the writing.
 // They must stay where users import them, so they count as parts of the judge: nobody else may call them.

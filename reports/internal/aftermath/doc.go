@@ -2,7 +2,7 @@
 //
 // Owns: those sentences, and the advice for a finding in a dependency.
 //
-// Does not own: deciding what follows from what (scenarios/internal/runchecks).
+// Does not own: deciding what follows from what (checkers/runchecks).
 //
 // May import: history/outcome.
 //

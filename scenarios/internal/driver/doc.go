@@ -6,8 +6,8 @@
 // Does not own: which calls are made (internal/histories/workload), the processes (sim/host/trap), or how a
 // built-in call is sent (scenarios/internal/calls).
 //
-// May import: checkers, clock, history, history/outcome, internal/histories/collections, internal/histories/workload,
-// internal/histories/transactions, scenarios/internal/calls, scenarios/internal/runchecks,
+// May import: checkers, clock, history, history/outcome, checkers/collections, internal/histories/workload,
+// checkers/transactions, scenarios/internal/calls, checkers/runchecks,
 // history/engine, sim/host/machine/record, internal/lib/rng, sim/fault, clock/kernel, workloads.
 //
 // Start reading at: protocol.go, then Client.

@@ -6,11 +6,11 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/judge"
+	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 )
 
 // Recovery wraps the check that the service recovers. If the final calls fail at one that has never succeeded in the

@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/transactions"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/internal/histories/transactions"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/workloads"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/properties"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )

@@ -3,11 +3,11 @@ package lab
 import (
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/habits"
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
-	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 

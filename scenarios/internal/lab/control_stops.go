@@ -1,7 +1,7 @@
 package lab
 
 import (
-	"github.com/zoobreak/zoobreak/scenarios/internal/judge"
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 )
 

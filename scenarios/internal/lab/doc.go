@@ -7,7 +7,7 @@
 // Owns: that, and what the audits have learned of each scenario.
 //
 // Does not own: processes (scenarios/worker), which trial comes next (scenarios/campaign), or what becomes of a finding
-// (scenarios/internal/judge).
+// (checkers/judge).
 //
 // May import: trial, judge, warnings, scenarios and its parts. It has goroutines and reads the clock, but starts no process, so a test can
 // script its Workers.

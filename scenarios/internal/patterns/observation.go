@@ -3,9 +3,9 @@ package patterns
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/habits"
+	"github.com/zoobreak/zoobreak/checkers/silence"
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/histories/silence"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
 	triggers "github.com/zoobreak/zoobreak/scenarios/internal/aim"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 	"github.com/zoobreak/zoobreak/sim/fault/lostreply"

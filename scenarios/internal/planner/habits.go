@@ -3,7 +3,7 @@ package planner
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/habits"
+	"github.com/zoobreak/zoobreak/checkers/habits"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/internal/histories/workload"
-	"github.com/zoobreak/zoobreak/scenarios/internal/runchecks"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 	"github.com/zoobreak/zoobreak/workloads"

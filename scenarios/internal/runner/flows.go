@@ -1,12 +1,12 @@
 package runner
 
 import (
+	"github.com/zoobreak/zoobreak/checkers/declared"
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
-	"github.com/zoobreak/zoobreak/internal/histories/declared"
-	"github.com/zoobreak/zoobreak/internal/histories/properties"
 )
 
 // flowStep is the least time between two looks at the history. Most runs need one such step.

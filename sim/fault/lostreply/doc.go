@@ -5,7 +5,7 @@
 //
 // Owns: which writes are those of the code under test, their names in plans, the order in which seeds try them, and their counts.
 //
-// Does not own: reading stacks (sim/callsites), or which failures a lost reply excuses (scenarios/internal/judge).
+// Does not own: reading stacks (sim/callsites), or which failures a lost reply excuses (checkers/judge).
 //
 // May import: clock, history, wire, sim/fault, history/warnings, and the packages of internal/histories.
 //

@@ -4,7 +4,7 @@
 // Owns: which printed traces report such an exception, by their headings or their frames,
 // the lines in which a library declares one, and their list.
 //
-// Does not own: the crashes of other threads and of processes (sim/host/trap), or any verdict (scenarios/internal/judge).
+// Does not own: the crashes of other threads and of processes (sim/host/trap), or any verdict (checkers/judge).
 //
 // May import: clock, history; history/frames, recorded and wordline; history/warnings.
 //

@@ -1,0 +1,72 @@
+package judge
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers/optional"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/sim/fault"
+)
+
+// The rows whose evidence comes from the scenario and the plan.
+
+func (d decision) onlyIf(evidence bool) decision {
+	if evidence {
+		return d
+	}
+	return decision{}
+}
+
+func undecided(reason string) decision { return decision{ruling: recorded.Undecided, reason: reason} }
+
+// brokenChecker covers the whole run, because the breakdown may have changed how long that lasted.
+func (j *judge) brokenChecker(*entry) decision {
+	return undecided("a checker has broken down").onlyIf(j.run.BrokenChecker)
+}
+
+func (j *judge) reusedVersion(e *entry) decision {
+	const reason = "knobs.first_version brought a node's version back to 0, and a write that was meant for the first version 0 " +
+		"succeeded; a real service needs 2^32 writes for that"
+	return undecided(reason).onlyIf(j.run.ReusedVersion.has(e.Finding))
+}
+
+func (j *judge) narrowWindow(e *entry) decision {
+	const reason = "a server is still catching up, and knobs.window lets a link that stays slow carry too little for that"
+	return undecided(reason).onlyIf(j.run.NarrowWindow.has(e.Finding))
+}
+
+func (j *judge) brokenServers(e *entry) decision {
+	return harmless.onlyIf(j.run.BrokenServers.has(e.Finding))
+}
+
+func (j *judge) unseenExpiry(e *entry) decision {
+	return harmless.onlyIf(j.run.UnseenExpiry.has(e.Finding))
+}
+
+func (j *judge) transientServer(e *entry) decision {
+	return harmless.onlyIf(j.run.TransientServer.has(e.Finding))
+}
+
+// beyond covers a service that has suffered more than it promises to survive, and its clients if it has not recovered.
+func (j *judge) beyond(e *entry) decision {
+	exceeds := func(f history.FaultSpan) bool { return fault.Kind(f.On.Fault.Kind).Damages() }
+	if !j.run.Beyond || !j.run.Lasting && !slices.ContainsFunc(j.FaultSpans(), exceeds) {
+		return decision{}
+	}
+	isOutage := func(other *entry) bool {
+		return other.Rule == "progress-after-heal" || other.Rule == "service-recovers"
+	}
+	return harmless.onlyIf(j.run.isOfLiveness(e.Finding) || !j.run.Rules.UnjudgedEndings && slices.ContainsFunc(j.entries, isOutage))
+}
+
+func (j *judge) optionalRule(e *entry) decision {
+	if e.optional && e.failure != nil && e.failure.after != "" {
+		return doubt(e, causes[e.failure.after])
+	}
+	return decision{ruling: recorded.Doubted, warning: optional.Warning(e.Finding, e.level)}.onlyIf(e.optional)
+}
+
+func (j *judge) loggedOnly(e *entry) decision {
+	return decision{ruling: recorded.Doubted, warning: optional.Warning(e.Finding, e.level)}.onlyIf(j.run.LoggedOnly.has(e.Finding))
+}
