@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
-	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -17,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 	"github.com/zoobreak/zoobreak/sim/host/abi"
 	"github.com/zoobreak/zoobreak/workloads"
+	"github.com/zoobreak/zoobreak/workloads/driver"
 )
 
 // Draw draws the plan of a seed's first run, without running anything. A hunt first observes guests, and then aims the faults

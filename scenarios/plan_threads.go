@@ -3,9 +3,9 @@ package scenarios
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/workloads/driver"
 )
 
 // threadedHosts returns the hosts of the user's programs whose threads can be delayed, as patterns name them.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"github.com/zoobreak/zoobreak/internal/histories/workload"
+	"github.com/zoobreak/zoobreak/workloads/workload"
 )
 
 // Workload is a [Register], [Set], [Log], [Queue] or [Transactions]: the clients of a [Cluster], their checker and a final read after the

@@ -9,7 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/isolation"
 	"github.com/zoobreak/zoobreak/checkers/transactions"
-	"github.com/zoobreak/zoobreak/internal/histories/workload"
+	"github.com/zoobreak/zoobreak/workloads/workload"
 )
 
 // Transactions is the [Workload] of a transactional database. Five clients append to lists and read them, and the history must

@@ -3,7 +3,7 @@
 //
 // Owns: the names and results of these operations, and their rules.
 //
-// Does not own: the clients that record them (internal/histories/workload), or linearizability (checkers/linear, checkers/registers).
+// Does not own: the clients that record them (workloads/workload), or linearizability (checkers/linear, checkers/registers).
 //
 // May import: checkers, checkers/linear, history, history/edn, history/outcome, checkers/jepsenmodels,
 // history/opname, checkers/optional.

@@ -3,7 +3,7 @@
 //
 // Owns: the names, and which operations write.
 //
-// Does not own: making the calls (internal/histories/workload), or checking them (checkers/collections).
+// Does not own: making the calls (workloads/workload), or checking them (checkers/collections).
 //
 // May import: history, history/edn.
 //

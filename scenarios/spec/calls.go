@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
+	"github.com/zoobreak/zoobreak/workloads/calls"
 )
 
 // builtInCalls are the entries of a workload's http or redis. Each has several forms, and is decoded once the kind is known.

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
-	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
+	"github.com/zoobreak/zoobreak/workloads/calls"
 )
 
 // httpCall is the long form of an entry under http.

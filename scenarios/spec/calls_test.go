@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/histories/workload"
+	"github.com/zoobreak/zoobreak/workloads/workload"
 )
 
 // withAdd returns a file whose line 9 is the call add, given as "FORM TEXT".

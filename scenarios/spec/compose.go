@@ -15,9 +15,9 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
-	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 	"github.com/zoobreak/zoobreak/sim/host/container/compose"
+	"github.com/zoobreak/zoobreak/workloads/driver"
 )
 
 // composeFile names Compose files, and says what they cannot. A name or a list stands for File alone.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/isolation"
-	"github.com/zoobreak/zoobreak/internal/histories/workload"
+	"github.com/zoobreak/zoobreak/workloads/workload"
 )
 
 // transactionsFlaw checks the fields that only the workload of transactions has, or lacks.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
-	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/sim/host/container"
+	"github.com/zoobreak/zoobreak/workloads/driver"
 )
 
 // ZooKeeper names the role of the ensemble that runs beside the user's servers.

@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/capture"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
-	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -21,6 +20,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 	"github.com/zoobreak/zoobreak/sim/resource"
+	"github.com/zoobreak/zoobreak/workloads/driver"
 )
 
 // commandLines is how many lines of each incarnation the history keeps. Checkers read none of them.

@@ -9,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/histories/etcdtap"
-	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/net/capture"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
@@ -22,6 +21,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 	"github.com/zoobreak/zoobreak/sim/host/trap/budget"
 	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
+	"github.com/zoobreak/zoobreak/workloads/workload"
 )
 
 // World is what a deployment needs of its run.

@@ -9,11 +9,11 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/histories/workload"
 	"github.com/zoobreak/zoobreak/net/simnet"
-	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
 	"github.com/zoobreak/zoobreak/sim"
+	"github.com/zoobreak/zoobreak/workloads/driver"
+	"github.com/zoobreak/zoobreak/workloads/workload"
 )
 
 // claims compares what the calls of a ready workload say with what the simulator has seen. A loss that only a mistake in the

@@ -7,7 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/scenarios/internal/calls"
+	"github.com/zoobreak/zoobreak/workloads/calls"
 )
 
 const define202 = "if your server does promise that, write success: 202, and this is a finding; otherwise use a call that waits for its effect"

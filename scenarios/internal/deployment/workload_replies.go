@@ -7,8 +7,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/traffic/replies"
-	"github.com/zoobreak/zoobreak/internal/histories/workload"
-	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
+	"github.com/zoobreak/zoobreak/workloads/driver"
+	"github.com/zoobreak/zoobreak/workloads/workload"
 )
 
 // A command acknowledges a write by exiting with 0, which many clients also do after an error. So its lost writes are compared

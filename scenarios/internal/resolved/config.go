@@ -13,12 +13,12 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
-	"github.com/zoobreak/zoobreak/scenarios/internal/driver"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/host/view"
 	"github.com/zoobreak/zoobreak/workloads"
+	"github.com/zoobreak/zoobreak/workloads/driver"
 )
 
 // Scenario is what a run needs of a scenario, resolved for one plan.
