@@ -341,7 +341,7 @@ go-suite:
 	cat bin/go-suite.txt
 
 settings:
-	go test -count=1 ./internal/settings -rewrite
+	go test -count=1 ./scenarios/settings -rewrite
 	cd cmd/zoobreak/packages/java && java src/test/java/zoobreak/SingleFile.java
 	go test -count=1 ./scenarios/spec -run=Published -rewrite
 	E2E_TESTS=1 go test -count=1 ./cmd/zoobreak -run='EverySetting|SettingsDecide|TestHelpAndLists' -update
@@ -349,7 +349,7 @@ settings:
 docs:
 	E2E_TESTS=1 go test -count=1 ./internal/repo/readme -run=Course -rewrite
 	go test -count=1 ./sim/host/trap -run=ReferencePage -rewrite
-	go test -count=1 ./scenarios/internal/patterns -run=Manual -rewrite
+	go test -count=1 ./scenarios/faults/patterns -run=Manual -rewrite
 
 bench:
 	go test -run '^$$' -bench . -benchmem -cpu 1 $(BENCH_PACKAGES)

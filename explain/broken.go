@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/examples/register"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/recipes/naive"
+	"github.com/zoobreak/zoobreak/scenarios/register"
 )
 
 // The kinds.
@@ -71,7 +71,7 @@ func (b *Book) addBugs() {
 	}
 }
 
-// RegisterBugs returns the bugs of the service in examples/register.
+// RegisterBugs returns the bugs of the service in scenarios/register.
 func RegisterBugs() []Named {
 	return []Named{
 		{register.AckBeforeSync, "a server acknowledges a value before it is synced to disk"},

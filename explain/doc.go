@@ -8,7 +8,7 @@
 // Does not own: the summaries of rules, bugs, faults and naive recipes, which come from their own tables.
 //
 // May import: checkers and the packages below it that have rules, node/bugs, recipes/naive,
-// sim/fault, scenarios, scenarios/catalogue, scenarios/course, examples/register, clock; reports/correct,
+// sim/fault, scenarios, scenarios/catalogue, scenarios/course, scenarios/register, clock; reports/correct,
 // checkers/jepsenmodels.
 //
 // Start reading at: Entry, then Book.

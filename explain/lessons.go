@@ -42,7 +42,7 @@ func (b *Book) addLessons() {
 	}
 }
 
-// addOfRegister adds the rules of the service in examples/register.
+// addOfRegister adds the rules of the service in scenarios/register.
 func (b *Book) addOfRegister() {
 	linearizable := &Entry{Kind: rule, Name: "register-linearizable", Summary: "A read returns the value of the last write before it."}
 	linearizable.detail(right, correct.Answer(linearizable.Name))

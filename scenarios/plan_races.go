@@ -3,7 +3,7 @@ package scenarios
 import (
 	"fmt"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/races"
+	"github.com/zoobreak/zoobreak/scenarios/faults/races"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 

@@ -3,7 +3,7 @@ package scenarios
 import (
 	"time"
 
-	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/scenarios/resolved"
 )
 
 // GuestChecks adjusts how guests are checked; see package checkers/programs. The zero value is usable.

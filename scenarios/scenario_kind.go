@@ -3,7 +3,7 @@ package scenarios
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/scenarios/resolved"
 )
 
 // systemKind says what kind of system a scenario has. A Scenario cannot keep it, because users change its fields. So drawing,

@@ -7,7 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
-	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/scenarios/resolved"
 )
 
 // This file decides what each role is. Patterns, the runner and the checkers get their answers from here.

@@ -10,7 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
+	"github.com/zoobreak/zoobreak/scenarios/apachezk"
 )
 
 // writesOnApache keeps writing a node, so that the checkers of the servers have something to examine.

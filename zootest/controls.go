@@ -1,6 +1,6 @@
 package zootest
 
-import "github.com/zoobreak/zoobreak/internal/settings"
+import "github.com/zoobreak/zoobreak/scenarios/settings"
 
 // NoFaults injects no faults, whatever the world and the other options ask for. Seeds still vary latencies and the order of
 // goroutines. Saved plans keep their faults.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
-	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 

@@ -13,10 +13,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/apache"
+	"github.com/zoobreak/zoobreak/scenarios/apachezk"
 )
 
 // apacheScenarios test Apache ZooKeeper. They need programs of the machine, so only their names select them.

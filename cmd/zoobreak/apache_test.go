@@ -13,7 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
+	"github.com/zoobreak/zoobreak/scenarios/apachezk"
 )
 
 // withApache reports whether the test goes on in this process, which then has only loopback.

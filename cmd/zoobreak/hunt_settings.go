@@ -10,9 +10,9 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/search"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
 // takeSettings decides those of the hunt as a whole. A scenario file has a say only if it is hunted alone.

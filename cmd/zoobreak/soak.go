@@ -192,7 +192,7 @@ func sourceOf(s *scenarios.Scenario) (string, error) {
 	of := "github.com/zoobreak/zoobreak/scenarios"
 	switch {
 	case s.Service != nil && s.Name == "register":
-		of = "github.com/zoobreak/zoobreak/examples/register"
+		of = "github.com/zoobreak/zoobreak/scenarios/register"
 	case slices.ContainsFunc(catalogue.All(), func(c *scenarios.Scenario) bool { return c.Name == s.Name }):
 		of = "github.com/zoobreak/zoobreak/scenarios/catalogue"
 	case slices.ContainsFunc(course.All(), func(c *scenarios.Scenario) bool { return c.Name == s.Name }):

@@ -3,9 +3,9 @@
 //
 // Owns: the server.
 //
-// Does not own: its clients, what they do, what goes wrong, and how that is judged (examples/register).
+// Does not own: its clients, what they do, what goes wrong, and how that is judged (scenarios/register).
 //
-// May import: the library; net, disk and clock; examples/register and what its scenario is made of.
+// May import: the library; net, disk and clock; scenarios/register and what its scenario is made of.
 //
 // Start reading at: README.md, then Server.proceed.
 package etcdraft

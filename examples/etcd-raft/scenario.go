@@ -2,13 +2,13 @@ package etcdraft
 
 import (
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/examples/register"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/register"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// Scenario is that of examples/register with these servers, and with disks that fail.
+// Scenario is that of scenarios/register with these servers, and with disks that fail.
 func Scenario(m Misuse) *scenarios.Scenario {
 	s := register.Scenario()
 	s.Name, s.Summary = "etcd-raft", "a register that go.etcd.io/raft/v3 replicates"

@@ -9,9 +9,9 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/apachezk"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/apache"
+	"github.com/zoobreak/zoobreak/scenarios/apachezk"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 

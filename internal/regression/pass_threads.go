@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
 // ThreadLines says how much of the user's code slow threads have reached. If verbose, it names points that had no delay.

@@ -2,7 +2,7 @@ package campaign
 
 import (
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 )
 
 // Pauses makes the guests of a scenario stand still now and then, as a garbage collection, a

@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
 	"github.com/zoobreak/zoobreak/scenarios/internal/lab"
-	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
-	"github.com/zoobreak/zoobreak/scenarios/internal/planner"
 	"github.com/zoobreak/zoobreak/scenarios/internal/trial"
 	"github.com/zoobreak/zoobreak/scenarios/worker"
 )

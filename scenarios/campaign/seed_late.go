@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 )
 
 // lateCheckpoints lets the late runs of a seed skip the load that they have in common with its calm run. Like any snapshot, that

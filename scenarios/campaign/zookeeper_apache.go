@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
+	"github.com/zoobreak/zoobreak/scenarios/apache"
 )
 
 // knownInRelease reports whether a finding is a known bug that the tested release has. Many runs show one, so it is

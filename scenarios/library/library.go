@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/examples/register"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 	"github.com/zoobreak/zoobreak/scenarios/course"
+	"github.com/zoobreak/zoobreak/scenarios/register"
 	"github.com/zoobreak/zoobreak/workloads/guest"
 )
 

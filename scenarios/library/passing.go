@@ -3,9 +3,9 @@ package library
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/examples/register"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
+	"github.com/zoobreak/zoobreak/scenarios/register"
 )
 
 // Passing returns the scenarios to hunt after a change of the servers, the client or a recipe: those in which any finding is

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
 // date is what the wall clocks show when a run begins. Without a zone it is in UTC, so it means the same on every machine.

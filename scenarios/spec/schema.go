@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/internal/settings"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/library"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
 // Schema is the JSON Schema of the files, as published. A test writes it from what follows, so that editors offer the names that

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/settings"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
 // schema is the part of a JSON Schema that names fields.

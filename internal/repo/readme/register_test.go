@@ -14,7 +14,7 @@ import (
 func TestTheRegisterCompilesInAnotherModule(t *testing.T) {
 	t.Parallel()
 	dir := moduleOf(t, "package register\n")
-	require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join(root, "examples", "register"))))
+	require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join(root, "scenarios", "register"))))
 	// Loading the packages refuses an internal import, and nothing else can make the copy differ. Compiling is slow.
 	load := slowtest.Size([]string{"list", "-test", "-deps", "."}, []string{"test", "."})
 	out, err := inModule(dir, load...)

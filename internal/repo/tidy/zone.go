@@ -30,7 +30,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"bench/subtle/services", "is a user's code, which runs as a guest"},
 	{"bench/zookeeper", "is a program that measures, in real time"},
 	{"node/zkdata", "reads files"},
-	{"internal/zookeeper/apachezk", "runs Java"},
+	{"scenarios/apachezk", "runs Java"},
 	{"internal/testkit/testport", "asks the machine what is free"},
 	{"internal/testkit/slowtest", "reads the environment"},
 	{"internal/testkit/testcert", "makes keys, which nobody should be able to repeat"},

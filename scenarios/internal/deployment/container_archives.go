@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 

@@ -1,7 +1,7 @@
 package onapache
 
 import (
-	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
+	"github.com/zoobreak/zoobreak/scenarios/apache"
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 

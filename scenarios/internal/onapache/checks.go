@@ -7,7 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
+	"github.com/zoobreak/zoobreak/scenarios/apache"
 )
 
 // Unchecked is what the evidence of Apache's servers cannot support.

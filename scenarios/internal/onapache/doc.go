@@ -2,10 +2,10 @@
 //
 // Owns: their part of a run, from installation to the final audit, and the checks that their evidence cannot support.
 //
-// Does not own: what their packets, logs and disks mean (internal/zookeeper/apache), their faults (patterns), or the
+// Does not own: what their packets, logs and disks mean (scenarios/apache), their faults (patterns), or the
 // released entry points (scenarios).
 //
-// May import: sim, checkers, history, wire, history/warnings, internal/zookeeper/apache and apachezk, and the simulated host.
+// May import: sim, checkers, history, wire, history/warnings, scenarios/apache and apachezk, and the simulated host.
 //
 // Start reading at: NewRun.
 package onapache

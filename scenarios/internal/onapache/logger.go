@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/apache"
+	"github.com/zoobreak/zoobreak/scenarios/apache"
 )
 
 // warnOfLogger warns of servers that log nothing. ZooKeeper's artifacts for Maven bring no logger.

@@ -2,7 +2,7 @@ package runner
 
 import (
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/scenarios/resolved"
 )
 
 // start brings the system up to the point at which the clients begin. If the plan's times count from readiness, nothing

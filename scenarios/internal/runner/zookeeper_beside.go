@@ -3,7 +3,7 @@ package runner
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/scenarios/internal/resolved"
+	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 

@@ -12,7 +12,7 @@
 //
 // Owns: classes of requests, steps, places in a line, and the count of pairs.
 //
-// Does not own: drawing the faults (scenarios/internal/patterns), or executing them (sim).
+// Does not own: drawing the faults (scenarios/faults/patterns), or executing them (sim).
 //
 // May import: clock, history, wire, sim/fault, sim/fault/defaults, sim/host/machine/socket.
 //

@@ -13,12 +13,12 @@ import (
 	"github.com/zoobreak/zoobreak/clock/wall"
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/osdisk"
-	"github.com/zoobreak/zoobreak/examples/register"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/inbox"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/tcp"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/register"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -100,7 +100,7 @@ func life(t *testing.T, dir string, log *history.Log, ops []workloads.Op) {
 	}
 }
 
-// The state machines of examples/register also run on TCP and files, and what they wrote survives a restart.
+// The state machines of scenarios/register also run on TCP and files, and what they wrote survives a restart.
 func TestASimulatedServiceRunsOnTheRealMachine(t *testing.T) {
 	linearizable := register.Service().Checkers[0]
 	dir := t.TempDir()

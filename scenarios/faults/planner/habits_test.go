@@ -8,7 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/habits"
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 )
 
 func TestWhichSeedsWaitForHabits(t *testing.T) {

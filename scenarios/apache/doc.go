@@ -8,7 +8,7 @@
 // Owns: the servers' settings, the protocol between leader and learner, the members in force, the audit, the checkers of that evidence, and the
 // list of known bugs.
 //
-// Does not own: finding the installation (internal/zookeeper/apachezk), the file formats (node/zkdata), running a process
+// Does not own: finding the installation (scenarios/apachezk), the file formats (node/zkdata), running a process
 // (sim/host/trap), or the drawing of plans (scenarios).
 //
 // May import: sim/host/abi, checkers, client, history, wire, node/tree, node/quorum, node/zkdata, the machine's sockets and files, and the interfaces

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/habits"
-	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 )
 
 // Habits is the Pattern of the run that shows the habits, and of the one that waits for them.

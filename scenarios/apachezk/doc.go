@@ -3,7 +3,7 @@
 //
 // Owns: where Java and the jars are, and skipping a test on a machine without them.
 //
-// Does not own: the programs, which are in the testdata of the tests, or servers under simulation (internal/zookeeper/apache).
+// Does not own: the programs, which are in the testdata of the tests, or servers under simulation (scenarios/apache).
 //
 // May import: nothing of this module.
 //

@@ -7,10 +7,10 @@
 //
 // Owns: the order of a seed's runs, and what each aims by.
 //
-// Does not own: the table of patterns (scenarios/internal/patterns), the rest of a plan (scenarios), or making the runs and
+// Does not own: the table of patterns (scenarios/faults/patterns), the rest of a plan (scenarios), or making the runs and
 // merging their outcomes (scenarios/campaign).
 //
-// May import: scenarios/internal/patterns, sim/fault/defaults.
+// May import: scenarios/faults/patterns, sim/fault/defaults.
 //
 // Start reading at: Planner.Next.
 package planner

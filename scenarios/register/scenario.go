@@ -35,7 +35,7 @@ func Scenario() *scenarios.Scenario {
 	service := Service()
 	return &scenarios.Scenario{
 		Name:    "register",
-		Summary: "examples/register: a primary-backup register, as an example of a custom service",
+		Summary: "scenarios/register: a primary-backup register, as an example of a custom service",
 		Servers: 3, Clients: 3, Duration: duration, Settle: 4 * time.Second, Session: session, MinOps: 5, Knobs: true,
 		Service: service, Checkers: service.Checkers,
 		Faults: fault.Menu{

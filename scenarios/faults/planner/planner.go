@@ -3,7 +3,7 @@ package planner
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/scenarios/internal/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 

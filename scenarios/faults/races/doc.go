@@ -9,7 +9,7 @@
 //
 // Owns: which requests conflict, and which are unguarded; the faults hold and quietend; the triggers racing and outdated; the count of orders.
 //
-// Does not own: classes of requests (caveats), or drawing the faults (scenarios/internal/patterns).
+// Does not own: classes of requests (caveats), or drawing the faults (scenarios/faults/patterns).
 //
 // May import: clock, history, history/outcome, wire, sim/fault, clock/kernel, sim/fault/caveats.
 //
