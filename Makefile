@@ -2,12 +2,12 @@
 
 # The packages that use goroutines, and their test suites. The rest is single-threaded, which internal/repo/tidy enforces.
 RACE_PACKAGES = $(addprefix ./,client client/clienttest client/dial client/realtime client/runtimetest clock/clocktest clock/wall cmd/zoobreak disk/disktest \
-	disk/osdisk examples/database examples/webapp checkers/properties/external internal/lib/inbox internal/realrun net/memnet net/nettest net/tcp node/host reports/ui scenarios scenarios/campaign \
-	scenarios/play/web scenarios/worker server/... sim/guest sim/proc workloads/guest zooserver zootest/...)
+	disk/osdisk examples/database examples/webapp checkers/properties/external internal/lib/inbox hunt/realrun net/memnet net/nettest net/tcp node/host reports/ui scenarios hunt \
+	scenarios/play/web hunt/worker server/... sim/guest sim/proc workloads/guest zooserver zootest/...)
 
 # Most tests of these run the simulator on one thread, where the race detector finds nothing and costs ten times as much.
 # make race runs only RACE_TESTS of them, and make race-long runs all.
-RACE_IN_PART = $(addprefix ./,cmd/zoobreak examples/database examples/webapp node/host scenarios scenarios/campaign zootest)
+RACE_IN_PART = $(addprefix ./,cmd/zoobreak examples/database examples/webapp node/host scenarios hunt zootest)
 RACE_TESTS = DoctorFindsNothingWithoutALeak ALongBuildIsAFewLinesOfALog WithoutTokens WritingBlindly \
 	ServersInTheRealWorld AMajorityGoesOnInTheRealWorld ADiskThatFailsStopsTheServer \
 	TheLockIsCleanInACalmWorld AGuestThatPanicsIsAFinding AGuestThatDoesNotEndIsNotClean AGuestThatStandsStillIsAFinding \
@@ -55,7 +55,7 @@ COUNT_SKIPS = go run ./internal/repo/skips -expect='$(EXPECTED_SKIPS)'
 JOBS = $$(($$(getconf _NPROCESSORS_ONLN) + 2))
 
 # The go command starts packages in the order given. These take longest or mostly wait, and would run alone at the end.
-FIRST = ./server ./zooserver ./client/clienttest ./zootest ./cmd/zoobreak ./scenarios ./scenarios/catalogue ./scenarios/campaign
+FIRST = ./server ./zooserver ./client/clienttest ./zootest ./cmd/zoobreak ./scenarios ./scenarios/catalogue ./hunt
 
 # The packages of this module that have benchmarks. A nested module, such as examples/etcd, runs its own.
 BENCH_PACKAGES = $(shell go list -f '{{range .TestGoFiles}}{{$$.Dir}}/{{.}} {{end}}{{range .XTestGoFiles}}{{$$.Dir}}/{{.}} {{end}}' ./... | \
@@ -303,7 +303,7 @@ readme-exact:
 overlay:
 	for release in $(RELEASE); do export LONG_TESTS=1 GOTOOLCHAIN=$$release; \
 		go test -count=1 -v -run=^TestPort ./sim/exact/overlay && \
-		go test -count=1 ./sim/internal/bubbleclock ./sim/host/gotest ./internal/cli/codecov && \
+		go test -count=1 ./sim/internal/bubbleclock ./sim/host/gotest ./hunt/codecov && \
 		go test -count=1 -run=ThreadsID ./sim/host/trap/internal/child && \
 		go test -count=1 -failfast -timeout=30m -skip=^TestPort ./sim/exact/overlay || exit 1; done
 

@@ -5,7 +5,7 @@
 // Owns: Scenario, Service and Role; Plan and its JSON form; drawing and shrinking a plan; which checkers judge it.
 //
 // Does not own: the phases of a run (internal/runner), faults that belong together (internal/patterns), the built-in server
-// (node), the checks (checkers), or worker processes and files (scenarios/worker, scenarios/campaign).
+// (node), the checks (checkers), or worker processes and files (hunt/worker, hunt).
 //
 // May import: what it puts together: its internal packages; sim and its parts; net, disk and clock, and their simulated
 // implementations; workloads; history; checkers and its parts; history/recorded, sim/host/view. Only the files named for ZooKeeper

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/zootest/internal/testcache"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/cli/codecov"
+	"github.com/zoobreak/zoobreak/hunt/codecov"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 )

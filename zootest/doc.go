@@ -99,7 +99,7 @@ package zootest
 
 // Owns: the entry points for go test, their flags, the saved plans of tests, and annotations for CI.
 //
-// Does not own: the simulation (sim/guest), or hunting (scenarios/campaign).
+// Does not own: the simulation (sim/guest), or hunting (hunt).
 //
 // May import: scenarios and its parts, sim/guest, checkers, reports. No client library: requests are recorded from the
 // bytes on the connection, so every version and fork can be tested.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/hunt"
 )
 
 // kept is where plans of failures are kept, for the next run and for version control.

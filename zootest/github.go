@@ -8,9 +8,9 @@ import (
 	"runtime"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // place is a line of source.

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/zoobreak/zoobreak/scenarios/worker"
+	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 

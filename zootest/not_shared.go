@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 )
 
 // A check that relies on a variable which clients share sees nothing if they are processes. No analysis finds every such

@@ -9,10 +9,10 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/declared"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/reports/correct"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // pass says how far a result without failures reaches.

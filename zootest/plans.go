@@ -12,10 +12,10 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/declared"
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/neighbors"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/neighbors"
-	"github.com/zoobreak/zoobreak/internal/regression"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // runGiven runs the plan that is asked for. One that go test ./... gives to all packages is for one test only.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/callsites/golang"
 	"github.com/zoobreak/zoobreak/sim/host/goclient"

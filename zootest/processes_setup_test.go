@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/engine"
+	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // These tests are about the code before Hunt, which workers and clients execute again.

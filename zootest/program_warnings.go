@@ -9,9 +9,9 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // dropped has the properties that were made during the current run of this worker. It is nil until the worker serves.

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/scenarios/card"
+	"github.com/zoobreak/zoobreak/hunt/card"
 )
 
 // misuse is the signature by which a worker reports a mistake in the test, such as a Record that no checker can read.

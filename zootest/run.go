@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/zoobreak/zoobreak/internal/neighbors"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/neighbors"
 )
 
 // Run calls a test that hunts, and makes it run one plan instead of its seeds and saved plans: a regression test that needs

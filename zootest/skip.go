@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // skipInTierA skips a test that only tier B can run. go test prints "ok" for a package whose tests were all skipped, so the

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // A worker executes the test up to its hunt, so it must start as this process did. Tests may change both of these later.

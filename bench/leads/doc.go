@@ -5,7 +5,7 @@
 //
 // Does not own: the signs or their order (reports/internal/cause).
 //
-// May import: scenarios/campaign, history/recorded and internal/lib/private.
+// May import: hunt, history/recorded and internal/lib/private.
 //
 // Start reading at: main.
 package main

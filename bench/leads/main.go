@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/hunt"
 )
 
 // faulty has a line for each mistake: its name, and its functions as FILE:NAME.

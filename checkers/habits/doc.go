@@ -12,7 +12,7 @@
 // Owns: what counts as a habit, its name, when it has come back, and the rule and the warning about one that has not.
 //
 // Does not own: which seeds get that run (scenarios/faults/planner), letting time pass (scenarios/internal/runner), the third
-// run (scenarios/internal/lab), or the ruling (checkers/judge).
+// run (hunt/internal/lab), or the ruling (checkers/judge).
 //
 // May import: checkers, clock, history, wire, history/warnings, the index in history/held, factkind and caveats.
 //

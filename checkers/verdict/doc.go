@@ -7,7 +7,7 @@
 // Owns: Result, Status and its exit codes, the reasons for a verdict, the patterns that accept findings,
 // the gaps of a hunt, and which faults count as never fired.
 //
-// Does not own: the verdict of one run (history/outcome), or counting runs (scenarios/campaign).
+// Does not own: the verdict of one run (history/outcome), or counting runs (hunt).
 //
 // May import: history, history/outcome, sim/fault.
 //

@@ -4,8 +4,8 @@ import (
 	"io"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/regression"
 )
 
 func printNeverHeld(w io.Writer, d outcome.Declared) {

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // savedFinding hunts until the first finding, and returns the directory of the hunt and that of the finding.

@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // zoobreak returns a command for the user to paste, in the directory where this one was typed.

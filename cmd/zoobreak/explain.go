@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/zoobreak/zoobreak/explain"
+	"github.com/zoobreak/zoobreak/hunt/explain"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
 )
 

@@ -10,10 +10,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/engine"
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/internal/testkit/testimage"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // makeForeign copies a saved plan as the other architecture might have saved it.

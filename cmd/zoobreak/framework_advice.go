@@ -4,7 +4,7 @@ import (
 	"errors"
 	"path/filepath"
 
-	"github.com/zoobreak/zoobreak/internal/regression"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 )
 
 // framework is the value of --framework. It is empty for a hunt that the user has typed.

@@ -12,11 +12,11 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	rec "github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/internal/cli/reportdir"
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/regression"
+	"github.com/zoobreak/zoobreak/hunt/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
-	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // report saves a finding under out, and adds it to the result. The first one decides the test. Plan is empty if none was kept.

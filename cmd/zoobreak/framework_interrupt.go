@@ -8,9 +8,9 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // savingTime is how long a test whose lifeline is closed may take to save its finding.

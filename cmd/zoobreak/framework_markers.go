@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/hunt"
 )
 
 // A test's library runs inside the simulation, and tells the hunt about the test by declaring assertions with these names.

@@ -11,8 +11,8 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	rec "github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/regression"
 	"github.com/zoobreak/zoobreak/reports"
 )
 

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // testProgress shows what a test is doing. It has its own clock, because one run can take minutes.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/regression"
 )
 
 // showSeeds adds the hunt to the result, and gives the test its verdict. The error says that the runs cannot be trusted.

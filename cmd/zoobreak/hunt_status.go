@@ -7,10 +7,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/cli/progress"
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/progress"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // longWait is the time after which a hunt explains what it spends its time on.

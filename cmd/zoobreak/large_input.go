@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // triedEnv marks the child of tryLargeInput.

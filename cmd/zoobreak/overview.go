@@ -10,13 +10,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/page"
 	"github.com/zoobreak/zoobreak/reports/plots"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // overviewOf is the report of a campaign, with the figures as the terminal shows them.

@@ -21,9 +21,9 @@ import (
 	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/history/jepsen"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 

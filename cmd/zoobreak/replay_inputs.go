@@ -6,7 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
+	"github.com/zoobreak/zoobreak/hunt"
 )
 
 // changedInputs returns a note that explains why the run of a saved plan has another digest than it had.

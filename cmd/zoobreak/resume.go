@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 

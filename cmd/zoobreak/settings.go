@@ -11,9 +11,9 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/properties/external"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // invocation is what the command line and the variables ask of each scenario.

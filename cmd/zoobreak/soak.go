@@ -15,11 +15,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 	"github.com/zoobreak/zoobreak/scenarios/course"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
@@ -199,7 +199,7 @@ func sourceOf(s *scenarios.Scenario) (string, error) {
 		of = "github.com/zoobreak/zoobreak/scenarios/course"
 	}
 	const needs = `{{with .Module}}{{if .Main}}go {{.GoVersion}}{{"\n"}}{{range $.GoFiles}}file {{$.Dir}}/{{.}}{{"\n"}}{{end}}{{else}}module {{.Path}} {{.Version}}{{"\n"}}{{end}}{{end}}`
-	cmd := exec.Command("go", "list", "-deps", "-f", needs, of, "github.com/zoobreak/zoobreak/scenarios/worker")
+	cmd := exec.Command("go", "list", "-deps", "-f", needs, of, "github.com/zoobreak/zoobreak/hunt/worker")
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {

@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/scenarios/worker"
 )
 
 // starts says how many runs, those of shrinking included, began from a snapshot, and why the others did not.

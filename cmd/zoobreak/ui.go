@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/reports/ui"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 func uiCommand() *cobra.Command {

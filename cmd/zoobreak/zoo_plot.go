@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/hunt/search"
+	"github.com/zoobreak/zoobreak/hunt/zoo"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports/plots"
-	"github.com/zoobreak/zoobreak/scenarios/search"
-	"github.com/zoobreak/zoobreak/scenarios/zoo"
 )
 
 // plotZoo draws a curve for each strategy: how many of the bugs its hunts had found, in the median, after how much

@@ -6,9 +6,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/hunt/search"
+	"github.com/zoobreak/zoobreak/hunt/zoo"
 	"github.com/zoobreak/zoobreak/reports/plots"
-	"github.com/zoobreak/zoobreak/scenarios/search"
-	"github.com/zoobreak/zoobreak/scenarios/zoo"
 )
 
 func TestABugThatIsNotFoundHasALineAndNoPoint(t *testing.T) {

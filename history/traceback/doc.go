@@ -2,7 +2,7 @@
 //
 // Owns: the parser, and which frames belong to the standard library and to the simulator.
 //
-// Does not own: the findings about panics (scenarios, scenarios/worker), or how a stack is shown (reports).
+// Does not own: the findings about panics (scenarios, hunt/worker), or how a stack is shown (reports).
 //
 // May import: history.
 //

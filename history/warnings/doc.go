@@ -13,7 +13,7 @@
 //
 // Owns: the kinds, their rows, groups and levels, and the name under which a warning is accepted.
 //
-// Does not own: noticing a warning, counting it (scenarios/campaign), or printing it (internal/regression).
+// Does not own: noticing a warning, counting it (hunt), or printing it (hunt/regression).
 //
 // May import: history, history/outcome, history/recorded.
 //

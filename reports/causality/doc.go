@@ -4,7 +4,7 @@
 // Owns: Order, which has a vector clock for each event, and what follows from it for those that contradict each
 // other.
 //
-// Does not own: what happened (reports/travel), which messages there were (scenarios/campaign reads them from
+// Does not own: what happened (reports/travel), which messages there were (hunt reads them from
 // the trace), or how an order is written down (reports/export).
 //
 // May import: reports, reports/travel, and history and clock for values.

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/inspect"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the golden file instead of comparing with it")

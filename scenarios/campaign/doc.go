@@ -1,14 +1,10 @@
-// Package campaign hunts: many plans on many workers, and what is made of a failure.
+// Package campaign adds pauses of the clients to a scenario. Hunts are in package hunt.
 //
-// Owns: spreading seeds over workers and shards, making and merging the runs of each, findings by signature, confirming,
-// shrinking, the files of a finding, and results of campaigns that can be merged.
+// Owns: Pauses.
 //
-// Does not own: making a run, and whether it is cached, audited, charged or refused (scenarios/internal/lab), or how a
-// finding looks (reports; it is rendered by who calls Hunt). Only pool.go knows the pool's requests and methods.
+// Does not own: the other opt-in faults, which are methods of scenarios.Scenario.
 //
-// May import: scenarios and its parts; history/recorded. It lies outside the pure zone: it has goroutines, real time
-// and files. Its results do not depend on them: outcomes are taken in the order of seeds, whatever the number of workers, and so
-// is what a strategy learns (explore.go).
+// May import: scenarios and its fault patterns.
 //
-// Start reading at: Hunt; then Found, and Merge.
+// Start reading at: Pauses.
 package campaign

@@ -13,9 +13,9 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 	"github.com/zoobreak/zoobreak/scenarios/play"
 	"github.com/zoobreak/zoobreak/sim/fault"

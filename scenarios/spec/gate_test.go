@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"github.com/zoobreak/zoobreak/hunt/coverage"
+	"github.com/zoobreak/zoobreak/hunt/search"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/coverage"
-	"github.com/zoobreak/zoobreak/scenarios/search"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/internal/cli/codecov"
+	"github.com/zoobreak/zoobreak/hunt/codecov"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
 )
 

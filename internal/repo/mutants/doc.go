@@ -7,7 +7,7 @@
 //
 // Does not own: bugs that were written by design (node/bugs, and the mutants in the tests of checkers/witness).
 //
-// May import: history/outcome, node/bugswitch, internal/cli/codecov, internal/lib/self, its own toggle. It starts the go
+// May import: history/outcome, node/bugswitch, hunt/codecov, internal/lib/self, its own toggle. It starts the go
 // command, and changes no file of the tree.
 //
 // Start reading at: find, then blind.

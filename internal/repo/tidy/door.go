@@ -9,12 +9,12 @@ import (
 
 // A hunt asks for its runs as trials. Only its adapter knows the released pool, so no run can pass by the runner, which caches,
 // counts, charges and stops them all.
-var huntPackages = []string{"scenarios/campaign", "internal/regression"}
+var huntPackages = []string{"hunt", "hunt/regression"}
 
 const (
-	poolAdapter = "scenarios/campaign/pool.go"
-	poolType    = modulePrefix + "scenarios/worker.Pool"
-	requestType = modulePrefix + "scenarios/worker.Request"
+	poolAdapter = "hunt/pool.go"
+	poolType    = modulePrefix + "hunt/worker.Pool"
+	requestType = modulePrefix + "hunt/worker.Request"
 )
 
 // checkDoor complains about each request, and each field or method of a pool. A pool may still be passed on.

@@ -35,7 +35,7 @@ func TestWhatCountsAsKnowingThePool(t *testing.T) {
 		"_ = worker.Request{}": true,
 		"_ = private.Of(p)":    true,
 	} {
-		source := "package p\nimport (`" + modulePrefix + "scenarios/worker`; `" + modulePrefix + "internal/lib/private`)\n" +
+		source := "package p\nimport (`" + modulePrefix + "hunt/worker`; `" + modulePrefix + "internal/lib/private`)\n" +
 			"var _ private.Field[int]\nfunc f(p *worker.Pool) {" + statement + "}"
 		syntax, err := parser.ParseFile(r.Fset, "p.go", source, 0)
 		require.NoError(t, err)

@@ -27,7 +27,7 @@ var zooKeeperOnly = []struct{ Path, Reason string }{
 	{"sim/proc", "implements client.Runtime, on which the built-in client's programs run"},
 	{"scenarios/catalogue", "has the scenarios of the recipes"},
 	{"scenarios/course", "has the exercises on the client"},
-	{"scenarios/zoo", "measures how soon the bugs of the built-in servers are found"},
+	{"hunt/zoo", "measures how soon the bugs of the built-in servers are found"},
 	{"scenarios/internal/frames", "records the packets of the built-in client"},
 	{"scenarios/internal/onapache", "runs Apache's servers in a simulated world"},
 	{"scenarios/internal/simserver", "runs the built-in servers in a simulated world"},

@@ -22,10 +22,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/internal/testkit/testimage"
 	"github.com/zoobreak/zoobreak/net/pcapng"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // Each program gets passwords in all the ways that its front end has. It prints them, sends them, and fails with them in its

@@ -4,7 +4,7 @@
 // It reads the text of other programs, which has no fixed format, so its results only order a timeline and never decide
 // a verdict.
 //
-// Does not own: the timeline (reports), or the run without faults that shows which lines are usual (scenarios/campaign).
+// Does not own: the timeline (reports), or the run without faults that shows which lines are usual (hunt).
 //
 // May import: history.
 //

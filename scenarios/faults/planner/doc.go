@@ -8,7 +8,7 @@
 // Owns: the order of a seed's runs, and what each aims by.
 //
 // Does not own: the table of patterns (scenarios/faults/patterns), the rest of a plan (scenarios), or making the runs and
-// merging their outcomes (scenarios/campaign).
+// merging their outcomes (hunt).
 //
 // May import: scenarios/faults/patterns, sim/fault/defaults.
 //

@@ -34,7 +34,7 @@ var mirrors = []struct {
 		"bubble.running":         "runtime synctestBubble.running",
 		"bubble.active":          "runtime synctestBubble.active",
 	}},
-	{"internal/cli/codecov/memory.go", map[string]string{
+	{"hunt/codecov/memory.go", map[string]string{
 		"counterSection.first": "internal/coverage/rtcov CovCounterBlob.Counters",
 		"counterSection.words": "internal/coverage/rtcov CovCounterBlob.Len",
 	}},

@@ -76,7 +76,7 @@ func TestAnErrorDoesNotHideThoseOfImporters(t *testing.T) {
 
 // constrained are the packages that read the stock runtime's memory, and so must not be built with a later Go than
 // the last tested one.
-var constrained = []string{"sim/internal/bubbleclock", "internal/cli/codecov"}
+var constrained = []string{"sim/internal/bubbleclock", "hunt/codecov"}
 
 var releaseConstraint = regexp.MustCompile(`(\A//go:build !?|firstUntested = ")go1\.\d+`)
 

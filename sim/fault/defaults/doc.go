@@ -2,7 +2,7 @@
 //
 // Owns: the default times of a world, the kinds that each opt-in fault adds, the parts of a stop, and the effort of a hunt.
 //
-// Does not own: drawing faults (scenarios/faults/patterns), or hunting (scenarios/campaign).
+// Does not own: drawing faults (scenarios/faults/patterns), or hunting (hunt).
 //
 // May import: clock, sim/fault.
 //

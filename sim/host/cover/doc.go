@@ -5,7 +5,7 @@
 //
 // Owns: adding the tools to a program, taking their data out of the simulated hosts, and merging it into their usual files.
 //
-// Does not own: repeating the runs (cmd/zoobreak), the coverage of Go (internal/cli/codecov), or rendering (reports).
+// Does not own: repeating the runs (cmd/zoobreak), the coverage of Go (hunt/codecov), or rendering (reports).
 //
 // May import: sim/host/trap and its programs, and sim/callsites/processes for the user's sources. It uses real
 // files and starts real programs, so it lies outside the pure zone.

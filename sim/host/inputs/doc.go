@@ -5,7 +5,7 @@
 //
 // Owns: the sums, their two stored forms, and their comparison.
 //
-// Does not own: which files a run has opened (sim/host/trap), or where sums are stored (scenarios/campaign).
+// Does not own: which files a run has opened (sim/host/trap), or where sums are stored (hunt).
 //
 // May import: sim/host/abi, history/recorded. It is outside the pure zone, because it reads real files.
 //

@@ -3,7 +3,7 @@
 //
 // Owns: the sums that a journal and a shard store, and their comparison.
 //
-// Does not own: which files runs have read (scenarios/worker), or why one replay differs (sim/host/inputs).
+// Does not own: which files runs have read (hunt/worker), or why one replay differs (sim/host/inputs).
 //
 // May import: internal/lib/ownfiles. It is outside the pure zone, because it reads real files.
 //

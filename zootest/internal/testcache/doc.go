@@ -3,7 +3,7 @@
 //
 // Owns: the logs of workers, and the decision that a result cannot be cached.
 //
-// Does not own: the workers (scenarios/worker), or which hunts can log their inputs (zootest).
+// Does not own: the workers (hunt/worker), or which hunts can log their inputs (zootest).
 //
 // May import: only the standard library.
 //

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // The module that is made for a plan of a built-in scenario: one test, and beside it what zoobreak is built of.

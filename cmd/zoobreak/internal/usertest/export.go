@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // thirdParty is where an export has the modules that go.mod replaces by directories.

@@ -11,9 +11,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 )
 
 // Test is a test function, in a package that is here.

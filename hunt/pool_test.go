@@ -1,0 +1,64 @@
+package campaign_test
+
+import (
+	"context"
+	"io"
+	"os"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/search"
+	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/scenarios"
+)
+
+func TestAPlanWithoutGuestsNeedsNoPool(t *testing.T) {
+	s := scenarios.Servers()
+	p, err := campaign.PlanOf(nil, s, scenarios.Seed{Root: 1})
+	require.NoError(t, err)
+	require.Equal(t, s.Draw(1).JSON(), p.JSON())
+}
+
+func TestRecursReturnsTheErrorOfItsContext(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	_, runs, err := (&campaign.Repro{Plan: scenarios.Servers().Draw(1)}).Recurs(ctx, newPool(t, 1))
+	require.Equal(t, context.Canceled, err)
+	require.Zero(t, runs)
+}
+
+// cancelingRunner ends the search during its first run.
+type cancelingRunner struct{ cancel context.CancelFunc }
+
+func (cancelingRunner) Size() int { return 1 }
+
+func (r cancelingRunner) Ask(worker.Request) (worker.Answer, error) {
+	r.cancel()
+	return worker.Answer{Outcome: &outcome.Outcome{}}, nil
+}
+
+func TestACanceledSearchOfRealProcessesIsNoError(t *testing.T) {
+	s := scenarios.Guests("processes", 3, 1, 4*time.Second, 10*time.Second, nil)
+	s.Roles = []scenarios.Role{{Name: "client", Count: 1, Command: &scenarios.Command{Args: os.Args[:1]}}}
+	strategy, err := search.New(search.Swarm, only(s), 1)
+	require.NoError(t, err)
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	require.NoError(t, campaign.Search(ctx, cancelingRunner{cancel}, strategy, nil, func(search.Try, worker.Answer) bool {
+		t.Error("the interrupt may have reached the processes of that run")
+		return true
+	}))
+}
+
+func TestAnAuditQuotesTheFindingsThatDiffer(t *testing.T) {
+	pool, name := newPool(t, 1), servers().Name
+	pool.Notices = io.Discard
+	reused := &outcome.Outcome{Checks: []outcome.Check{{Findings: []outcome.Finding{{Signature: "one-holder: overlap"}}}}}
+	_, err := pool.Audit(worker.Request{Scenario: name, Seed: scenarios.Seed{Root: 1}}, reused)
+	require.NoError(t, err)
+	require.Contains(t, pool.Isolation(name).Reason, `("one-holder: overlap", then no finding)`)
+}

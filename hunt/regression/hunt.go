@@ -1,0 +1,146 @@
+package regression
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/checkers/verdict"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt"
+)
+
+// Seeds is what the hunt of a test has come to.
+type Seeds struct {
+	campaign.Summary
+	Config  campaign.Config
+	Verdict verdict.Verdict
+
+	inconclusive inconclusiveRuns
+	untested     untestedRuns
+	drafts       map[string]string // by signature: the plans that were saved as they were found
+}
+
+// Finding is a failure of the seeds.
+type Finding struct {
+	campaign.Found
+	File string // that keeps its plan; empty if it is unconfirmed, or could not be saved
+	Err  error  // of keeping it
+
+	isNew bool // this hunt has made the file
+}
+
+func (t *Test) policy() verdict.GoTest { return verdict.GoTest{Checkers: t.Checkers, Expect: t.Expect} }
+
+func (r *Result) hunt(ctx context.Context, c campaign.Config) error {
+	s := &Seeds{Config: c, drafts: map[string]string{}}
+	r.Seeds, s.untested.left = s, min(controlAfter, c.Runs())
+	c.Accept, c.Wanted = r.Patterns(), string(r.Expect)
+	if r.Expect != "" {
+		c.Extra, c.PastLimitations, s.untested.left = 0, false, 0
+	}
+	c.CanaryForPass = true
+	c.ReportsOne = !r.KeepGoing && r.Expect == "" && len(r.Plans) == 0 // a saved plan may have shown the first
+	hunting, stop := ctx, func() {}
+	if r.Existing {
+		hunting, stop = context.WithCancel(ctx)
+	}
+	defer stop()
+	c.Listen.Seen = func(f campaign.Found) {
+		if r.failsWithoutFaults(f, c.Pool) {
+			stop()
+		} else {
+			r.saveDraft(f)
+		}
+	}
+	c.Listen.Run = func(o *outcome.Outcome) {
+		s.inconclusive.count(o)
+		r.noteUntested(&s.untested, o)
+	}
+	summary, found, err := r.Hunt(hunting, c)
+	s.Summary = summary
+	if r.FaultFree != nil {
+		return nil
+	}
+	for _, w := range s.Warnings {
+		w.Scenario = "" // a test has only one
+		r.Warnings = append(r.Warnings, w)
+	}
+	for _, p := range r.Plans {
+		s.Summary.AddPlan(p.Exact)
+	}
+	if err == nil {
+		s.Verdict = r.policy().Decide(r.withSavedPlans(s.Results()))
+		r.keepFindings(ctx, found)
+	}
+	if err == nil || errors.As(err, new(*history.SetupError)) { // after any other error the drafts are all that is left
+		for _, draft := range s.drafts {
+			remove(draft)
+		}
+	}
+	return err
+}
+
+// withSavedPlans adds the expected violations that a saved plan has shown, so that no seed needs to show them again.
+func (r *Result) withSavedPlans(results []verdict.Result) []verdict.Result {
+	for _, p := range r.Plans {
+		for _, f := range p.Exact.Findings() {
+			for i, result := range results {
+				if slices.Contains(result.Expected, f.Rule) {
+					results[i].Violated = append(result.Violated, f.Rule)
+				}
+			}
+		}
+	}
+	return results
+}
+
+// saveDraft comes before a finding is announced, so that a test which is ended at that moment has not lost it.
+func (r *Result) saveDraft(f campaign.Found) {
+	if f.Plan == nil || r.Expects(f.Finding) || r.tolerates(f) || r.planShows(f) || r.Seeds.drafts[f.Finding.Signature] != "" {
+		return
+	}
+	if file, isNew, err := r.write(r.WithOriginal(f), f); err == nil && isNew { // keeping the shrunk plan reports an error
+		r.Seeds.drafts[f.Finding.Signature] = file
+	}
+}
+
+func (t *Test) tolerates(f campaign.Found) bool {
+	return slices.Contains(t.Tolerated, f.Finding.Rule) && !t.Expects(f.Finding)
+}
+
+func (r *Result) planShows(f campaign.Found) bool {
+	return slices.ContainsFunc(r.Plans, func(p Plan) bool {
+		return p.Decides && campaign.AreAlike(p.Found, f)
+	})
+}
+
+// keepFindings keeps the most informative finding. A test that keeps going keeps them all.
+func (r *Result) keepFindings(ctx context.Context, found []campaign.Found) {
+	found = slices.DeleteFunc(found, r.tolerates)
+	slices.SortStableFunc(found, func(a, b campaign.Found) int { return r.rank(a) - r.rank(b) })
+	for i, f := range withCrashesTogether(found) {
+		x, signature := Finding{Found: f}, f.Finding.Signature
+		switch {
+		case i > 0 && !r.KeepGoing || r.planShows(f):
+			r.Others = append(r.Others, f)
+			continue
+		case f.Unconfirmed(): // as a regression test it would pass, and so claim that the bug is fixed
+			x.Notes = append(x.Notes, "The plan was not saved: no new process showed the failure again.")
+		default:
+			x.File, x.isNew, x.Err = r.keep(ctx, r.Seeds.Config.Pool, f, r.Seeds.drafts[signature])
+			delete(r.Seeds.drafts, signature)
+		}
+		r.Findings = append(r.Findings, x)
+	}
+}
+
+// rank puts last what is expected, the defect of a library, and a goroutine that waits for ever, which is often a consequence.
+func (t *Test) rank(f campaign.Found) int {
+	if t.Expects(f.Finding) || f.Finding.Defect != "" || f.Finding.Rule == programs.Stuck && f.Scenario.HasInProcessGuests() {
+		return 1
+	}
+	return 0
+}

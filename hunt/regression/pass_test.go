@@ -1,0 +1,153 @@
+package regression
+
+import (
+	"cmp"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/checkers/verdict"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/reports/correct"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/workloads"
+)
+
+// passOf returns the result of a hunt with these runs, in each of which two properties and the usual checks were judged.
+func passOf(accept []string, runs ...campaign.Run) *Result {
+	hunt := campaign.Result{Program: campaign.Program{Accept: accept}}
+	for _, x := range runs {
+		x.Verdict = cmp.Or(x.Verdict, outcome.Pass)
+		x.Examined = map[string]int{"processes": 1, "belief": 1, "grants": 1, "waiters": 1, "always": 1}
+		x.Endings = outcome.Endings{{Role: "client"}}
+		x.Recipes = &recorded.Recipes{Properties: recorded.ListOf([]recorded.Property{
+			{Kind: recorded.Always, Name: "balanced", Judged: 1}, {Kind: recorded.Always, Name: "sorted", Judged: 1},
+		})}
+		hunt.Add(x)
+	}
+	r := &Result{Test: &Test{}, Seeds: &Seeds{Summary: hunt.Summary()}}
+	for _, pattern := range accept {
+		r.Accepted = append(r.Accepted, Acceptance{Rule: pattern})
+	}
+	return r
+}
+
+func TestAPassDoesNotClaimWhatWasAccepted(t *testing.T) {
+	clean := passOf(nil, campaign.Run{})
+	assert.Contains(t, clean.Pass().Lines, `Checked: "balanced", "sorted", mutual exclusion, stalls, crashes, hangs.`)
+	assert.Contains(t, clean.Seeds.Scope.Checked, correct.Checker("belief"))
+
+	r := passOf([]string{"ME-belief [limitation]", "sorted"}, campaign.Run{}, campaign.Run{Verdict: outcome.Fail, Seen: []campaign.Sight{
+		{Checker: "belief", Rule: "ME-belief", Signature: "ME-belief: overlap", Class: outcome.Limitation},
+		{Checker: "always", Rule: "always", Signature: "always: sorted", Class: outcome.Bug},
+	}})
+	assert.Subset(t, r.Pass().Lines, []string{
+		`Checked: "balanced", stalls, crashes, hangs.`,
+		"Accepted: ME-belief [limitation], violated in 1 run.",
+		"Accepted: sorted, violated in 1 run.",
+	})
+	assert.NotContains(t, r.Seeds.Scope.Checked, correct.Checker("belief"))
+}
+
+func TestAPassNamesWhatWasExcusedAndDoesNotClaimWhatIsInDoubt(t *testing.T) {
+	lines := passOf(nil, campaign.Run{Seed: scenarios.Seed{Root: 7}, Ledger: []recorded.Entry{
+		{Checker: "grants", Count: 2, Ruling: recorded.Harmless, Excuse: recorded.Excused{Name: "fenced", Count: 2, Many: "overlaps", Seed: "7"}},
+		{Checker: "processes", Count: 1, Ruling: recorded.Doubted},
+	}}).Pass().Lines
+	assert.Subset(t, lines, []string{`Checked: "balanced", "sorted", mutual exclusion, stalls.`, "Excused: 2 overlaps (fenced, as in seed 7)."})
+}
+
+func TestAPassQuotesAnExcusedErrorOfTheLowestSeed(t *testing.T) {
+	excused := func(seed, text string) campaign.Run {
+		x := recorded.Excused{Name: "during-fault", Count: 1, Many: "failed calls", Seed: seed, Error: text}
+		return campaign.Run{Ledger: []recorded.Entry{{Count: 1, Ruling: recorded.Harmless, Excuse: x}}}
+	}
+	lines := passOf(nil, excused("10", "the connection is closed"), excused("9", "no\nroute")).Pass().Lines
+	assert.Contains(t, lines, `Excused: 2 failed calls such as "no route" (during-fault, as in seed 9).`)
+}
+
+func TestAPassGivesTheJudgedShareIfThatIsUnderAHalf(t *testing.T) {
+	r := passOf(nil, campaign.Run{})
+	r.Seeds.Recipes.Properties = recorded.ListOf([]recorded.Property{
+		{Kind: recorded.Attempt, Name: "put", Judged: 8, Failed: 2, Excusable: 6},
+		{Kind: recorded.Within, Name: "served", Judged: 10, Excusable: 5},
+	})
+	assert.Contains(t, r.Pass().Lines, `Checked: "put" (only 4 of 10 calls judged), "served", mutual exclusion, stalls, crashes, hangs.`)
+}
+
+func TestAnAcceptedWarningIsNamedAndNotShown(t *testing.T) {
+	run := campaign.Run{Warnings: []history.Warning{
+		{Kind: "other-session-timeout"}, {Kind: "no-disk"}, {Kind: "retry-storm", Subject: "refused"}, {Kind: "retry-storm", Subject: "reset"},
+	}}
+	r := passOf([]string{"retry-storm: refused", "retry-strom"}, run)
+	shown := func() (all []string) {
+		for _, w := range r.Shown(r.Seeds.Warnings...) {
+			all = append(all, warnings.Signature(w.Warning))
+		}
+		return all
+	}
+	assert.Equal(t, []string{"retry-storm: reset", "no-disk"}, shown())
+	p := r.Pass()
+	assert.Contains(t, p.Lines, "Accepted: the warning retry-storm: refused.")
+	require.Len(t, p.Warnings, 1)
+	assert.Equal(t, "acceptance-unused: retry-strom", warnings.Signature(p.Warnings[0].Warning))
+	r.Verbose = true
+	assert.Contains(t, shown(), "other-session-timeout")
+}
+
+func TestAWarningOfTheHuntFailsOnlyAStrictTest(t *testing.T) {
+	fails := func(kind history.WarningKind, strict []string, accept ...string) bool {
+		hunt := campaign.Result{Program: campaign.Program{Scenarios: []string{"s"}, Strict: strict, Accept: accept}}
+		hunt.Add(campaign.Run{Scenario: "s", Verdict: outcome.Pass})
+		hunt.Warnings = []reports.Warning{{Scenario: "s", Warning: history.Warning{Kind: kind}}}
+		s := hunt.Summary()
+		return verdict.GoTest{}.Decide(s.Results()).Status != verdict.Pass
+	}
+	assert.True(t, fails("finding-unrepeated", []string{"s"}))
+	assert.False(t, fails("finding-unrepeated", nil))
+	assert.False(t, fails("finding-unrepeated", []string{"s"}, "finding-unrepeated"))
+	assert.False(t, fails(history.NoDisk, []string{"s"}))
+}
+
+func TestAPassNamesItsLargestGap(t *testing.T) {
+	s := scenarios.Guests("s", 3, 2, 4*time.Second, 10*time.Second, func(*guest.Process, []workloads.Op) {})
+	s.Production = true
+	r := passOf(nil, campaign.Run{})
+	r.Advice = Advice{Restarts: "add kills", Thorough: "add thorough"}
+	r.Seeds.Config.Scenarios, r.Seeds.Faults["cut"] = []*scenarios.Scenario{s}, outcome.Totals{Armed: 1, Fired: 1}
+	assert.Equal(t, "Not tested: restarts of your program; add kills.", r.gaps()[0])
+	s.KillGuests()
+	assert.Equal(t, "Not tested: what production can do over minutes; add thorough.", r.gaps()[0])
+}
+
+func TestUndecidedRunsDoNotLowerTheBound(t *testing.T) {
+	r := Result{Test: &Test{}, Seeds: &Seeds{Summary: campaign.Summary{Runs: 200, Unknown: 190, Vacuous: 4}}}
+	p := r.Pass()
+	assert.Equal(t, "10 seeds (4 vacuous) passed", p.Headline)
+	assert.Contains(t, p.Lines, "Bugs rarer than 1 in 2 seeds may remain.")
+	assert.Contains(t, p.Warnings[0].Message, "190 of 200 runs have no verdict")
+}
+
+func TestAPassWarnsIfMostKillsMissed(t *testing.T) {
+	warningsOf := func(pattern string, planned, fired int) (messages []string) {
+		counts := map[string]outcome.Totals{pattern: {Armed: planned, Fired: fired}}
+		r := passOf(nil, campaign.Run{PatternFaults: counts})
+		for _, w := range r.untested() {
+			assert.Equal(t, warnings.FaultUntested, w.Kind)
+			messages = append(messages, w.Message)
+		}
+		return messages
+	}
+	assert.Equal(t, []string{"most faults of kills missed: 40 were planned, and 12 fired"}, warningsOf("kills", 40, 12))
+	assert.Empty(t, warningsOf("kills", 40, 20))
+	assert.Empty(t, warningsOf("kills", 10, 2), "that may be chance")
+	assert.Empty(t, warningsOf("late-holder", 40, 12), "nobody has asked for it")
+}

@@ -1,0 +1,152 @@
+package regression
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/checkers/verdict"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/neighbors"
+	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
+)
+
+// Plan is a saved plan, and what has become of it.
+type Plan struct {
+	campaign.Kept
+	Err   error // why it is Unreadable, if its run is the cause and not its file
+	Repro *campaign.Repro
+	Pool  *worker.Pool
+	Exact *outcome.Outcome // the run of the plan itself
+	Note  string           // set if it was judged by its signature: see campaign.Replay
+	// Found has the run that counts, which may be a neighbor's, and its finding if it fails.
+	Found    campaign.Found
+	Decides  bool // it fails, with a finding that the test does not ignore
+	Warnings []reports.Warning
+}
+
+// Examine runs a plan, and if it passes its neighbors. R is nil if the plan is to be read from the file.
+func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when neighbors.When) Plan {
+	p := Plan{Kept: campaign.Kept{File: file, State: campaign.Unreadable}, Repro: r}
+	var err error
+	if r == nil {
+		p.Repro, err = campaign.ReproOf(file)
+	}
+	if err == nil {
+		p.Found.Scenario, p.Pool, err = t.Open(p.Repro)
+	}
+	if err != nil {
+		p.Says = err.Error()
+		return p
+	}
+	p.Repro.Signature = scenarios.MaskSignature(p.Found.Scenario, p.Repro.Signature)
+	if p.Repro.Signature == "" && t.ExactUnsigned {
+		when = min(when, neighbors.IfSaved)
+	}
+	s, o := p.Found.Scenario, t.neighborOptions(p.Found, filepath.Base(file)+" passes", when)
+	o.Exact.History = o.Exact.History || p.Repro.Inputs != nil
+	o.Exact.BeforeHunt = o.Exact.BeforeHunt && s.Clients == t.Scenario.Clients // otherwise the plan has a worker of its own
+	c, err := p.Repro.Check(ctx, p.Pool, o)
+	if err != nil {
+		p.Err, p.Says = err, file+": "+err.Error()
+		return p
+	}
+	p.Test, p.State, p.Says, p.Neighbors, p.Exact, p.Note = s.Name, c.State, c.Says, c.Evidence, c.Exact, c.Note
+	p.Found, p.Decides = campaign.Seen(s, c.Plan, c.Outcome, c.Finding), c.State == campaign.Fails && t.Expect == ""
+	p.Found.Reproduced, p.Found.Of, p.Found.Variants = 1, 1, 1
+	t.weighFindings(&p)
+	for _, w := range c.Exact.Warnings { // these stand for findings, so a plan that passes must not be silent about them
+		if warnings.GroupOf(w.Kind) == warnings.MayBeBug || warnings.IsDoubt(w) {
+			p.Warnings = append(p.Warnings, inSavedPlan(w))
+		}
+	}
+	if p.State != campaign.Fails && t.Expect == "" {
+		for _, w := range c.Asides {
+			w.Message = "in a neighbor of a saved plan, " + w.Message
+			p.Warnings = append(p.Warnings, reports.Warning{Warning: w})
+		}
+	}
+	return p
+}
+
+// weighFindings applies the test's expectation to the run of a plan, and warns of the bugs that its acceptances hide.
+func (t *Test) weighFindings(p *Plan) {
+	for _, f := range p.Found.Outcome.Findings() {
+		if t.Expect != "" && t.Expect.Decides(f) && verdict.Reported(t.Patterns(), f, true) && (!p.Decides || !t.Expects(f)) {
+			p.State, p.Found.Finding, p.Decides = campaign.Fails, f, true
+		}
+		if w := verdict.HiddenBug(f); verdict.HidesBug(t.Patterns(), f) && !t.Expects(f) {
+			p.Warnings = append(p.Warnings, inSavedPlan(w))
+		}
+	}
+}
+
+// neighborOptions returns the options for one plan. Its lines of progress begin with why.
+func (t *Test) neighborOptions(f campaign.Found, why string, when neighbors.When) neighbors.Options {
+	o := t.Neighbors
+	o.Scenario, o.When, o.Accepted = f.Scenario, min(o.When, when), slices.Concat(t.Patterns(), t.Tolerated)
+	o.Budget = f.Budget
+	if o.Progress == nil {
+		o.Progress = func(p neighbors.Progress) { t.Progress(why + "; " + p.String()) }
+	}
+	return o
+}
+
+// tries is how often a saved plan may miss what is expected before another is hunted. In tier A it does now and then, and
+// often under the race detector, which shuffles goroutines.
+const tries = 8
+
+// runPlans reports whether a plan has ended the test.
+func (r *Result) runPlans(ctx context.Context, files []string, seedsFollow bool) (decided bool) {
+	when, rounds := neighbors.Always, 1
+	if r.Expect != "" && seedsFollow {
+		when = neighbors.IfDrifted
+	}
+	if r.Expect != "" && !r.Scenario.Exact() {
+		rounds = tries
+	}
+	for i, file := range slices.Repeat(files, rounds) {
+		r.Progress(fmt.Sprintf("saved plan %d of %d", i%len(files)+1, len(files)))
+		p := Plan{Kept: campaign.Kept{File: file, State: campaign.Unreadable}, Err: ctx.Err()}
+		if p.Err == nil {
+			p = r.Examine(ctx, file, nil, when)
+		}
+		if p.Decides && r.failsWithoutFaults(p.Found, p.Pool) {
+			return true
+		}
+		if p.Decides {
+			p.Found.FindCause(p.Pool)
+		}
+		decided = p.State == campaign.Unreadable || p.Decides && (r.Expect != "" || !r.KeepGoing)
+		if decided || i < len(files) {
+			r.Plans, r.Warnings = append(r.Plans, p), append(r.Warnings, p.Warnings...)
+		}
+		if decided {
+			break
+		}
+	}
+	return decided
+}
+
+// Strays returns a warning for each plan in a folder that no test runs, because of its file's name.
+func Strays(folder string) (all []reports.Warning) {
+	plans, _ := campaign.PlansIn(folder) // whoever runs them reports an error
+	entries, _ := os.ReadDir(folder)
+	for _, e := range entries {
+		file := filepath.Join(folder, e.Name())
+		if !e.Type().IsRegular() || strings.HasPrefix(e.Name(), ".") || slices.Contains(plans, file) || slices.Contains(plans, folder) {
+			continue
+		}
+		if _, err := campaign.LoadRepro(file); err == nil {
+			all = append(all, Warning(warnings.PlanUntested, e.Name(), "no test runs the plan %s, because its name does not end with .json", file))
+		}
+	}
+	return all
+}

@@ -1,0 +1,102 @@
+package campaign
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/card"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/reports/page"
+)
+
+// The rendered files of a finding.
+const (
+	TextFile     = "report.txt"
+	MarkdownFile = "report.md"
+	PageFile     = "report.html"
+)
+
+// Report returns the finding as reports render it. Command is what replays it.
+func (f *Found) Report(command string) reports.Finding {
+	r := f.Record().report(f.Outcome)
+	r.Command = command
+	return r
+}
+
+// report is what Found.Report returns, and what Open reads.
+func (r Record) report(o *outcome.Outcome) reports.Finding {
+	program := r.Program
+	if program == "" {
+		program = r.Scenario
+	}
+	if r.Program != "" && r.Command != "" { // the report of a framework's test shows the test's command, and no zoobreak command
+		r.Arguments = nil
+	}
+	versions := r.Go
+	if r.Zoobreak != "" {
+		versions = "zoobreak " + r.Zoobreak + ", " + r.Go
+	}
+	if o.Tier == "" { // a lost worker could not say
+		known := *o
+		known.Exact, known.Tier = r.Exact, r.Tier
+		o = &known
+	}
+	return reports.Finding{
+		Outcome: o, Finding: r.Finding, Program: program, Versions: versions,
+		Reproduced: r.Reproduced, Of: r.Of, Mismatches: r.Mismatches, ShrunkFrom: reports.Size(r.ShrunkFrom), ShrunkTo: reports.Size(r.ShrunkTo),
+		ShrinkRuns: r.ShrinkRuns, Notes: r.Notes, Command: r.Command, Severity: card.Severity(r.Finding.Rule), Card: r.Card,
+		OnlyWithFaults: r.OnlyWithFaults, Arguments: r.Arguments,
+	}
+}
+
+// notes are the caveats that a reader must know.
+func (f *Found) notes() (notes []string) {
+	notes = slices.Concat(limitNotes(f.Outcome), mistakeNotes(f.Outcome), f.lostReplyNotes(), f.Notes)
+	switch differ, why := max(f.Mismatches, f.Of-f.Reproduced), whyReplaysDiffer[f.profile().Tier]; {
+	case differ == 0:
+	case f.Unconfirmed() && why.all != "":
+		notes = append(notes, why.all)
+	default:
+		notes = append(notes, fmt.Sprintf("%d of %d replays %s", differ, f.Of, why.some))
+	}
+	return notes
+}
+
+const (
+	keptState = "No replay in a new process showed it. The usual cause is a captured or package-level variable, " +
+		"which keeps its value between the runs of a worker: declare it in the program, or use zootest.Shared. " +
+		"docs/go-determinism.md lists the other causes."
+	unseeded = "ran differently: the program depends on something that no seed decides; docs/go-determinism.md lists what that can be."
+)
+
+// whyReplaysDiffer explains, by tier, that all replays or some have not shown a finding.
+var whyReplaysDiffer = map[string]struct{ all, some string }{
+	"A":       {keptState, "did not show it: under plain go test, the order of goroutines and of maps varies. A failure that zoobreak test finds replays exactly."},
+	"B":       {keptState, unseeded},
+	"process": {"It is unconfirmed: no replay in a new process showed it, so it need not be a bug of the program.", unseeded},
+	"exact":   {"", "of a deterministic scenario ran differently: that is a bug in zoobreak."},
+}
+
+// Render writes the reports of a finding into its directory. What Open returns is all they need. The page includes
+// the plot of the timeline, if the directory has it.
+func Render(dir string, f reports.Finding) error {
+	f.Plot, _ = os.ReadFile(filepath.Join(dir, "timeline.svg"))
+	for _, report := range []struct {
+		name  string
+		write func(io.Writer, reports.Finding) error
+	}{{TextFile, reports.Text}, {MarkdownFile, reports.Markdown}, {PageFile, page.Write}} {
+		var b bytes.Buffer
+		if err := report.write(&b, f); err != nil {
+			return err
+		}
+		if err := WriteFile(filepath.Join(dir, report.name), b.Bytes()); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,223 @@
+package campaign
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"hash/crc32"
+	"hash/fnv"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/card"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/net/pcapng"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/host/inputs"
+)
+
+// The files of a finding.
+const (
+	PlanFile     = "plan.json"     // the shrunk plan: what replay needs
+	OriginalFile = "original.json" // as drawn
+	FindingFile  = "finding.json"  // Record
+	OutcomeFile  = "outcome.json"  // what the shrunk plan's run came to
+	HistoryFile  = "history.jsonl" // what was seen in it, as history.Log.WriteLines writes it
+	TraceFile    = "trace.jsonl"   // every event of that run, each a TraceEvent
+)
+
+// Record is what is kept about a finding, beside its plan.
+type Record struct {
+	Version    int             `json:"version"`
+	Scenario   string          `json:"scenario"`
+	Program    string          `json:"program,omitempty"` // the test that ran, if the scenario's name does not say
+	Package    string          `json:"package,omitempty"` // of the test, if the scenario is one
+	Tags       []string        `json:"tags,omitempty"`    // the build tags of that test
+	Finding    outcome.Finding `json:"finding"`
+	Digest     string          `json:"digest"`
+	PlanSum    string          `json:"plan_sum,omitempty"` // of the plan that the digest is of: one that was edited since has another
+	Exact      bool            `json:"exact"`
+	Tier       string          `json:"tier"`
+	Reproduced int             `json:"reproduced"`
+	Of         int             `json:"of"`
+	Mismatches int             `json:"mismatches,omitempty"` // replays that differed from the first
+	ShrunkFrom scenarios.Size  `json:"shrunk_from"`
+	ShrunkTo   scenarios.Size  `json:"shrunk_to"`
+	ShrinkRuns int             `json:"shrink_runs"`
+	Engine     int             `json:"engine,omitempty"` // scenarios.Engine; absent means 1
+	Go         string          `json:"go"`
+	Zoobreak   string          `json:"zoobreak,omitempty"` // its version, and revision if known
+	Notes      []string        `json:"notes,omitempty"`    // caveats that a reader must know
+	Command    string          `json:"command,omitempty"`  // what replays it, if zoobreak replay does not
+	Card       reports.Table   `json:"card,omitzero"`      // the verdict card of the hunt that found it
+
+	// Commands identify the programs that ran as real processes. They are never executed.
+	Commands []outcome.Command `json:"commands,omitempty"`
+	// Images has the digests of their container images, by name.
+	Images map[string]string `json:"images,omitempty"`
+	// Arguments end every command that runs the plan: the flags for its servers, and its program. They are printed, never executed.
+	Arguments []string `json:"arguments,omitempty"`
+	// Settings has those of the test on which the verdict depends, by name. It is nil if they are not known.
+	Settings map[string]string `json:"settings,omitzero"`
+	// OnlyWithFaults has the positions in the history of the lines of output that the plan does not print without its faults.
+	OnlyWithFaults []uint64 `json:"only_with_faults,omitzero"`
+	// Inputs identifies the processor, and the real files that real processes read. Only a saved record has it.
+	Inputs *inputs.Sums `json:"inputs,omitempty"`
+
+	fired   []string // the faults that fired in the saved run, if that is known
+	reached bool     // that run is known to have reached the precondition of the rule
+}
+
+// Record returns what is kept about the finding.
+func (f *Found) Record() Record {
+	confirmed := *f
+	confirmed.confirmDefect() // a finding that was never replayed has no call sites
+	return Record{
+		Version: 1, Scenario: f.Scenario.Name, Program: f.Test, Package: f.Package, Tags: f.Tags, Finding: confirmed.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
+		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
+		PlanSum: sumOf(f.Plan), ShrinkRuns: f.Runs, Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
+		OnlyWithFaults: f.OnlyWithFaults, Commands: f.commands(), Images: f.Scenario.System.Digests(), Arguments: f.Arguments,
+		Settings: f.Outcome.Settings,
+	}
+}
+
+// Edited reports whether a plan is known to be another than the one that the record is of. Older records do not know.
+func (r *Record) Edited(p *scenarios.Plan) bool { return r.PlanSum != "" && r.PlanSum != sumOf(p) }
+
+// sumOf leaves out the checkout and the architecture, which saving sets.
+func sumOf(p *scenarios.Plan) string {
+	drawn := *p
+	drawn.Checkout, drawn.Architecture = nil, ""
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(drawn.JSON()))
+}
+
+// ID is a short hash of the finding's signature. Further findings of a hunt with that signature have other IDs.
+func (f *Found) ID() string { return variantID(f.Finding.Signature, f.Variant) }
+
+func idOf(signature string) string {
+	h := fnv.New32a()
+	h.Write([]byte(signature))
+	return fmt.Sprintf("%04x", h.Sum32()&0xffff)
+}
+
+// Name is a short name for the finding: the scenario, the rule and its ID.
+func (f *Found) Name() string {
+	return fmt.Sprintf("%s-%s-%s", strings.ReplaceAll(f.Scenario.Name, "/", "-"), strings.ToLower(f.Finding.Rule), f.ID())
+}
+
+// odd are the characters that some file system, or some shell, does not take as they are.
+var odd = regexp.MustCompile(`[^\pL\pN/._-]`)
+
+// FileName is a test's name as a file name.
+func FileName(test string) string {
+	return strings.ReplaceAll(odd.ReplaceAllString(test, "_"), "/", "-")
+}
+
+// Save writes the finding's directory under out, and returns it.
+func (f *Found) Save(out string) (dir string, err error) {
+	return filepath.Join(out, f.Name()), f.SaveAs(out, f.Name())
+}
+
+// SaveAs writes the finding's directory of that name. Each file appears whole or not at
+// all.
+func (f *Found) SaveAs(out, name string) error {
+	if err := MakeOut(out); err != nil {
+		return err
+	}
+	dir := filepath.Join(out, name)
+	if err := cmp.Or(ownfiles.Check(dir), os.MkdirAll(dir, 0o777)); err != nil {
+		return err
+	}
+	if err := f.dropAnalysis(dir); err != nil {
+		return err
+	}
+	record := f.Record()
+	record.Inputs = inputsOf(f.Outcome)
+	for _, file := range []struct {
+		name string
+		data []byte
+	}{
+		{PlanFile, f.asSaved(f.Plan).JSON()}, {OriginalFile, withoutFileTimes(*f.asSaved(f.Original)).JSON()}, {FindingFile, Encode(record)},
+	} {
+		if err := WriteFile(filepath.Join(dir, file.name), file.data); err != nil {
+			return err
+		}
+	}
+	o := *f.Outcome
+	if f.LinksRun {
+		o.History, o.Records = nil, nil
+	}
+	return SaveOutcome(dir, &o)
+}
+
+// SaveOutcome writes what a run was, beside its plan. What was seen, and every event, are in files of
+// their own if they were kept, a line for each.
+func SaveOutcome(dir string, o *outcome.Outcome) error {
+	if o.History != nil {
+		var b bytes.Buffer
+		if err := o.History.WriteLines(&b); err != nil {
+			return err
+		}
+		if err := WriteFile(filepath.Join(dir, HistoryFile), b.Bytes()); err != nil {
+			return err
+		}
+	}
+	if o.History != nil && len(o.History.Traffic) > 0 {
+		if err := WriteFile(filepath.Join(dir, pcapng.File), o.History.Traffic); err != nil {
+			return err
+		}
+	}
+	if len(o.Records) > 0 {
+		if err := WriteFile(filepath.Join(dir, TraceFile), encodeTrace(o.Records)); err != nil {
+			return err
+		}
+	}
+	short := *o
+	short.Plan, short.History, short.Trace, short.Records = nil, nil, nil, nil
+	return WriteFile(filepath.Join(dir, OutcomeFile), Encode(short))
+}
+
+// Encode returns indented JSON.
+func Encode(v any) []byte {
+	var b bytes.Buffer
+	e := json.NewEncoder(&b)
+	e.SetIndent("", "  ")
+	e.SetEscapeHTML(false)
+	if err := e.Encode(v); err != nil {
+		panic("campaign: a finding cannot be encoded: " + err.Error())
+	}
+	return b.Bytes()
+}
+
+// MakeOut makes an output directory that version control ignores. One that exists stays as it is, since it may be the user's.
+func MakeOut(out string) error { return ownfiles.MakeDir(out, ownfiles.Output) }
+
+// WriteFile writes a file whole: a reader sees the old one or the new one. A failure leaves no other file behind.
+func WriteFile(name string, data []byte) error { return ownfiles.WriteFile(name, data) }
+
+// LoadPlan reads a plan as LoadRepro does, and with it what is known of its finding; record is nil if nothing is.
+func LoadPlan(path string) (p *scenarios.Plan, record *Record, err error) {
+	r, err := LoadRepro(path)
+	if err != nil {
+		return nil, nil, err
+	}
+	path = PlanPath(path)
+	file := filepath.Join(filepath.Dir(path), FindingFile)
+	if _, err := os.Stat(file); err != nil || IsLine(path) || filepath.Base(path) != PlanFile {
+		return r.Plan, r.record(), nil
+	}
+	record = &Record{}
+	if err := readJSON(file, record); err != nil {
+		return nil, nil, err
+	}
+	if o := new(outcome.Outcome); len(record.Commands) > 0 && readJSON(filepath.Join(filepath.Dir(path), OutcomeFile), o) == nil { // without it, drift goes unnoticed
+		record.fired, record.reached = Fired(o), reached(o, card.Threat(record.Finding.Rule))
+	}
+	return r.Plan, record, nil
+}

@@ -1,0 +1,116 @@
+package campaign_test
+
+import (
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
+
+	"github.com/zoobreak/zoobreak/checkers/verdict"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/scenarios"
+)
+
+const huntedSeeds = 4
+
+// huntedFile is all runs of one scenario file.
+type huntedFile struct {
+	name        string
+	expected    []string
+	runs        []campaign.Run
+	unconfirmed bool
+}
+
+func drawHuntedFile(t *rapid.T, name string) huntedFile {
+	rule := rapid.SampledFrom([]string{"lost", "crash"})
+	f := huntedFile{name: name, expected: rapid.SliceOfN(rule, 0, 1).Draw(t, "expected"), unconfirmed: rapid.IntRange(0, 7).Draw(t, "unconfirmed") == 7}
+	verdicts := rapid.SampledFrom([]outcome.Verdict{outcome.Pass, outcome.Pass, outcome.Pass, outcome.Vacuous, outcome.Unknown, outcome.Fail})
+	examined := rapid.SampledFrom([]int{1, 1, 1, 0}).Draw(t, "examined")
+	for seed := uint64(1); seed <= huntedSeeds; seed++ {
+		x := campaign.Run{Scenario: name, Seed: scenarios.Seed{Root: seed}, Verdict: verdicts.Draw(t, "verdict")}
+		x.Examined, x.Endings = map[string]int{"data": examined}, outcome.Endings{{Role: "db"}}
+		if x.Verdict == outcome.Fail {
+			r := rule.Draw(t, "rule")
+			x.Seen = []campaign.Sight{{Signature: r + ": somehow", Rule: r}}
+		}
+		if rapid.Bool().Draw(t, "warned") {
+			x.Warnings = []history.Warning{{Kind: history.DriverDied, Subject: "TypeError"}}
+		}
+		f.runs = append(f.runs, x)
+	}
+	return f
+}
+
+// shardOf returns the result of hunting the files together, with the seeds of one shard.
+func shardOf(index, of uint64, files ...huntedFile) *campaign.Result {
+	r := &campaign.Result{Program: campaign.Program{ExpectedBy: map[string][]string{}}, Ranges: []campaign.Range{{From: 1, To: huntedSeeds}}}
+	for _, f := range files {
+		r.Program.Scenarios, r.Program.ExpectedBy[f.name] = append(r.Program.Scenarios, f.name), f.expected
+	}
+	for seed := index; seed <= huntedSeeds; seed += of {
+		for _, f := range files {
+			x := f.runs[seed-1]
+			r.Add(x)
+			if len(x.Seen) > 0 && f.unconfirmed {
+				finding := outcome.Finding{Signature: x.Seen[0].Signature}
+				r.Findings = append(r.Findings, campaign.Told{Scenario: f.name, Seed: x.Seed, Finding: finding, Of: 2, Mismatches: 2})
+			}
+		}
+	}
+	return r
+}
+
+func statusOf(r *campaign.Result) verdict.Status {
+	s := r.Summary()
+	return s.Verdict().Status
+}
+
+func TestFilesHuntedTogetherHaveTheWorstOfTheirVerdicts(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		a, b := drawHuntedFile(t, "a"), drawHuntedFile(t, "b")
+		require.Equal(t, max(statusOf(shardOf(1, 1, a)), statusOf(shardOf(1, 1, b))), statusOf(shardOf(1, 1, a, b)))
+	})
+}
+
+func TestShardsGiveTheVerdictAndTheWarningsOfTheWhole(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		a, b := drawHuntedFile(t, "a"), drawHuntedFile(t, "b")
+		first := shardOf(1, 2, a, b)
+		whole, merged := shardOf(1, 1, a, b).Summary(), mustMerge(t, shardOf(2, 2, a, b), first).Summary()
+		require.Equal(t, whole.Verdict(), merged.Verdict())
+		require.Equal(t, whole.Warnings, merged.Warnings)
+		require.NotEqual(t, verdict.Pass, statusOf(first), "a shard is missing")
+	})
+}
+
+func TestAMergeKeepsMismatchesAndWarningsOfAHunt(t *testing.T) {
+	file := huntedFile{name: "a", runs: slices.Repeat([]campaign.Run{{Scenario: "a", Verdict: outcome.Pass}}, huntedSeeds)}
+	for i := range file.runs {
+		file.runs[i].Seed.Root = uint64(i + 1)
+	}
+	doubtful, confirmed := shardOf(1, 1, file), shardOf(1, 1, file)
+	warning := reports.Warning{Warning: history.Warning{Kind: "of-the-hunt", Message: "it cannot fail"}, Scenario: "a"}
+	doubtful.End(campaign.Summary{Warnings: []reports.Warning{warning}})
+	doubtful.Findings = []campaign.Told{{Scenario: "a", Plan: []byte("{}"), Of: 2, Mismatches: 2}}
+	confirmed.Findings = []campaign.Told{{Scenario: "a", Plan: []byte("{}"), Of: 20, Reproduced: 20}}
+	saved := filepath.Join(t.TempDir(), "result.json")
+	require.NoError(t, doubtful.Save(saved))
+	doubtful, err := campaign.LoadResult(saved)
+	require.NoError(t, err)
+	merged := mustMerge(t, confirmed, doubtful)
+	require.Equal(t, verdict.Invalid, statusOf(merged))
+	require.Equal(t, []reports.Warning{warning}, merged.Summary().Warnings)
+}
+
+func TestAResultOfAnEarlierReleaseKeepsItsVerdict(t *testing.T) {
+	r := &campaign.Result{Program: campaign.Program{Scenarios: []string{"a", "b"}, Expects: []string{"lost"}}}
+	r.Add(campaign.Run{Scenario: "a", Verdict: outcome.Pass})
+	require.Equal(t, verdict.Fail, statusOf(r))
+	r.Add(campaign.Run{Scenario: "b", Verdict: outcome.Fail, Seen: []campaign.Sight{{Signature: "lost: all", Rule: "lost"}}})
+	require.Equal(t, verdict.Pass, statusOf(r))
+}

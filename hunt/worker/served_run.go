@@ -1,0 +1,155 @@
+package worker
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/card"
+	"github.com/zoobreak/zoobreak/hunt/codecov"
+	"github.com/zoobreak/zoobreak/hunt/coverage"
+	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
+	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/clues"
+	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
+)
+
+// servedRun is one run in a worker, with what it collects for its answer.
+type servedRun struct {
+	request  controlRequest
+	scenario *scenarios.Scenario
+	plan     *scenarios.Plan
+	answers  *json.Encoder
+	monitor  Monitor
+	kept     *workerState
+
+	observed patterns.Observation
+	evidence *history.Log // nil unless the run is complete
+	cost     Cost
+	judging  stopwatch
+	asked    map[string]bool
+	between  codecov.Hits
+}
+
+// run answers as soon as the run is judged, which is before its guests are wound down. It reports whether they all ended.
+func (r *servedRun) run() (clean bool) {
+	write, end := writer(r.answers, serversHaveDisks(r.scenario))
+	defer end()
+	if r.request.Asked {
+		r.asked = map[string]bool{}
+	}
+	if r.request.Code {
+		r.between = r.kept.counters.Take()
+	}
+	options, answered := r.options(), false
+	options.Judged = func(out *outcome.Outcome) {
+		answered = true
+		write(r.answer(out))
+	}
+	out, clean := scenarios.Run(r.scenario, r.plan, options)
+	if !answered {
+		write(r.answer(out))
+	}
+	return clean
+}
+
+func (r *servedRun) options() scenarios.Options {
+	q := r.request
+	o := scenarios.Options{
+		History:      q.History || q.HistoryOfFailure,
+		Trace:        q.Trace,
+		CrashPoints:  q.CrashPoints,
+		Until:        q.Until,
+		Look:         q.Look,
+		Asked:        r.asked,
+		CrossCheck:   q.crossCheck(),
+		KnownLoops:   q.Loops,
+		ReviveKilled: q.Control == trial.ReviveKilled,
+		EraseData:    q.Control == trial.EraseData,
+		Ended:        func() { r.judging.lap() },
+		Checked:      func() { r.cost.Checks = r.judging.lap() },
+		Second:       r.keepEvidence,
+	}
+	o.Guest.CallSites = q.CallSites
+	o.Monitor = r.monitor.judge
+	if failures := r.scenario.GoFailures; failures != nil {
+		o.Monitor = func(out *outcome.Outcome, log *history.Log) {
+			Monitor(func() *outcome.Finding { return failures(log) }).judge(out, log)
+		}
+	}
+	o.KeepRunning = q.Control == trial.KeepRunning
+	o.Debugging.Sites = q.ProcessSites
+	if r.scenario.HasGuests() {
+		o.Report = func(seen patterns.Observation) { r.observed = seen }
+		o.Fully = q.Planned.Purpose == planner.Observe
+	}
+	if q.Output {
+		o.Debugging.Print = func(l history.OutputLine) { r.answers.Encode(answer{Printed: &l}) }
+	}
+	if q.Snapshots {
+		o.Snapshots, o.Shared = &r.kept.snapshots, q.Shared
+	}
+	return o
+}
+
+func (r *servedRun) keepEvidence(_ *scenarios.Scenario, _ *scenarios.Plan, log *history.Log, _ *outcome.Outcome) {
+	r.evidence = log
+	r.cost.Records, r.cost.Second = len(log.Ops)+len(log.Facts)+len(log.Frames), r.judging.lap()
+}
+
+func (r *servedRun) answer(out *outcome.Outcome) answer {
+	q := r.request
+	out.Settings = r.scenario.StoredSettings()
+	a := answer{Inputs: r.kept.inputs.addInputs(r.evidence)}
+	a.Answer = Answer{Outcome: out, Hardest: card.Hardest(r.evidence, out), Asked: slices.Sorted(maps.Keys(r.asked))}
+	a.Snapshot, a.Startups = r.kept.snapshots.TakeUse(), r.kept.snapshots.Startups()
+	if r.evidence != nil {
+		r.addEvidence(&a)
+	}
+	if (q.Sample || q.Planned.Clues) && r.scenario.HasGuests() {
+		a.Clues = clues.Read(r.plan.Faults, cmp.Or(r.evidence, out.History), out)
+	}
+	if a.Clues != nil {
+		a.Clues.Mishaps = r.observed.Mishaps
+		a.Clues.NameWrites(r.observed.Timetable)
+	}
+	if q.Planned.Timetable {
+		a.Timetable = r.observed.Timetable
+	}
+	if q.Code {
+		a.Code, a.Between = r.kept.counters.Take(), r.between
+	}
+	if q.HistoryOfFailure && !q.History && len(out.Findings())+len(out.Doubts) == 0 {
+		out.Plan, out.History = nil, nil
+	}
+	if q.Planned.Purpose != "" {
+		a.Observed = r.observed
+		a.Unshared = scenarios.WhyUnshared(r.scenario, r.plan)
+	} else {
+		r.addFurtherPlans(&a.Answer)
+	}
+	return a
+}
+
+func (r *servedRun) addEvidence(a *answer) {
+	a.Outages = recovery.Of(r.evidence, time.Duration(r.plan.Session))
+	a.Strikes, a.Cost = coverage.Strikes(r.evidence), r.cost
+	a.KilledGuests = a.Outcome.Verdict == outcome.Fail && killsGuests(r.scenario, r.evidence)
+	if r.request.States {
+		a.States = coverage.Of(r.evidence)
+	}
+}
+
+// killsGuests reports whether a run has ended an incarnation of a client, or of a server that is a Go function.
+func killsGuests(s *scenarios.Scenario, log *history.Log) bool {
+	servers := s.Service != nil && slices.ContainsFunc(s.Service.Roles, func(r scenarios.Role) bool { return r.Run != nil })
+	return s.HasInProcessGuests() && slices.ContainsFunc(log.Facts, func(f history.Fact) bool {
+		return f.Kind == history.ClientStopped || servers && f.Kind == history.Stopped
+	})
+}
