@@ -100,7 +100,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"internal/repo/readme", "compiles and runs what the README shows"},
 	{"docs/course/exercises", "is built with tags, by who learns and by the tests that prove the exercises"},
 	{"workloads/guest", "is user code, written with goroutines and contexts as users write it"},
-	{"scenarios/play/web", "answers HTTP, one request at a time"},
+	{"cmd/zoobreak/internal/play/web", "answers HTTP, one request at a time"},
 	{"history/traffic/protocol", "parses captured bytes with net/http, which does no I/O here"},
 	{"reports/ui", "serves HTTP, and looks at files again and again, in real time"},
 	{"zootest/zoorapid", "seeds generators from the rand.Rand of zootest.Operations"},

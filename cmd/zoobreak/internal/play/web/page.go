@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"sync"
 
+	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/play"
 	"github.com/zoobreak/zoobreak/reports/page"
-	"github.com/zoobreak/zoobreak/scenarios/play"
 )
 
 var (

@@ -9,12 +9,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/play"
+	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/play/web"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
-	"github.com/zoobreak/zoobreak/scenarios/play"
-	"github.com/zoobreak/zoobreak/scenarios/play/web"
 )
 
 func open(t *testing.T) *web.Page {
