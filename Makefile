@@ -1,8 +1,8 @@
 # `make` lists the targets. docs/design/contributing.md says when to run which.
 
 # The packages that use goroutines, and their test suites. The rest is single-threaded, which internal/repo/tidy enforces.
-RACE_PACKAGES = $(addprefix ./,client client/clienttest client/dial client/realtime client/runtimetest clock/clocktest clock/wall cmd/zoobreak disk/disktest \
-	disk/osdisk examples/database examples/webapp checkers/properties/external internal/lib/inbox hunt/realrun net/memnet net/nettest net/tcp node/host reports/ui scenarios hunt \
+RACE_PACKAGES = $(addprefix ./,client internal/testkit/clienttest client/dial client/realtime internal/testkit/runtimetest internal/testkit/clocktest clock/wall cmd/zoobreak internal/testkit/disktest \
+	disk/osdisk examples/database examples/webapp checkers/properties/external internal/lib/inbox hunt/realrun net/memnet internal/testkit/nettest net/tcp node/host reports/ui scenarios hunt \
 	cmd/zoobreak/internal/play/web hunt/worker server/... sim/guest sim/proc workloads/guest zooserver zootest/...)
 
 # Most tests of these run the simulator on one thread, where the race detector finds nothing and costs ten times as much.
@@ -55,7 +55,7 @@ COUNT_SKIPS = go run ./internal/repo/skips -expect='$(EXPECTED_SKIPS)'
 JOBS = $$(($$(getconf _NPROCESSORS_ONLN) + 2))
 
 # The go command starts packages in the order given. These take longest or mostly wait, and would run alone at the end.
-FIRST = ./server ./zooserver ./client/clienttest ./zootest ./cmd/zoobreak ./scenarios ./scenarios/catalogue ./hunt
+FIRST = ./server ./zooserver ./internal/testkit/clienttest ./zootest ./cmd/zoobreak ./scenarios ./scenarios/catalogue ./hunt
 
 # The packages of this module that have benchmarks. A nested module, such as examples/etcd, runs its own.
 BENCH_PACKAGES = $(shell go list -f '{{range .TestGoFiles}}{{$$.Dir}}/{{.}} {{end}}{{range .XTestGoFiles}}{{$$.Dir}}/{{.}} {{end}}' ./... | \

@@ -8,7 +8,7 @@ package client
 // differ; the interfaces Runtime, Task, Trigger and Signal, and Call, which is built on them.
 //
 // Does not own: any implementation. client/native is the built-in client. sim/proc runs programs in virtual time and
-// client/realtime in real time; client/runtimetest tests both with one suite.
+// client/realtime in real time; internal/testkit/runtimetest tests both with one suite.
 //
 // May import: clock, wire, internal/lib/rng.
 //

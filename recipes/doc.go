@@ -6,7 +6,7 @@
 // Unless its type says otherwise, a call fails with the error of its context, with client.ErrSessionExpired, or
 // with an error from the server.
 //
-// Over client/zk, whose library has neither MultiRead nor AddWatch, these fail: the caches, CachedValue,
+// Over internal/testkit/zk, whose library has neither MultiRead nor AddWatch, these fail: the caches, CachedValue,
 // Discovery.Find, the views of a Group, Partitioner, Config.Next, LockingQueue.Take and MasterWorker.
 //
 // The rules about errors that every recipe follows:

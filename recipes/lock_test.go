@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/client"
-	"github.com/zoobreak/zoobreak/client/clienttest"
+	"github.com/zoobreak/zoobreak/internal/testkit/clienttest"
 	"github.com/zoobreak/zoobreak/internal/testkit/simstage"
 	"github.com/zoobreak/zoobreak/recipes"
 )

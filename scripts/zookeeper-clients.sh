@@ -14,4 +14,4 @@ if [ -z "${ZOOBREAK_ZOOKEEPER:-}" ]; then
     sleep 0.1
   done
 fi
-go test -count=1 -run 'TestAgainstZooKeeper|TestNullLists|TestRecipesInRealTime' ./client/clienttest ./scenarios/catalogue "$@"
+go test -count=1 -run 'TestAgainstZooKeeper|TestNullLists|TestRecipesInRealTime' ./internal/testkit/clienttest ./scenarios/catalogue "$@"

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/disk/memdisk"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance/overtcp"
+	"github.com/zoobreak/zoobreak/internal/testkit/conformance"
+	"github.com/zoobreak/zoobreak/internal/testkit/conformance/overtcp"
 	"github.com/zoobreak/zoobreak/net/memnet"
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/server"

@@ -9,9 +9,9 @@ import (
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/testkit/conformance"
+	"github.com/zoobreak/zoobreak/internal/testkit/conformance/overtcp"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance/overtcp"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/wire"
 )

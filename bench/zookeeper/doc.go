@@ -7,7 +7,7 @@
 // Does not own: how a server of a kind is started; a launcher does that (scripts/launcher.sh,
 // scripts/zookeeper.sh). Nor any target.
 //
-// May import: internal/zookeeper/conformance, internal/testkit/testport, github.com/go-zookeeper/zk.
+// May import: internal/testkit/conformance, internal/testkit/testport, github.com/go-zookeeper/zk.
 //
 // Start reading at: main.
 package main

@@ -5,8 +5,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance/overtcp"
+	"github.com/zoobreak/zoobreak/internal/testkit/conformance"
+	"github.com/zoobreak/zoobreak/internal/testkit/conformance/overtcp"
 )
 
 // parity plays the recordings against new servers of both kinds. Theirs is the check of the

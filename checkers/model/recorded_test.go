@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers/model"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance"
+	"github.com/zoobreak/zoobreak/internal/testkit/conformance"
 	"github.com/zoobreak/zoobreak/wire"
 	"github.com/zoobreak/zoobreak/wire/behaviors"
 )

@@ -18,7 +18,7 @@ import (
 
 const at = "127.0.0.1:1"
 
-// pair is the two ends of a connection. What servers do with theirs is told in net/nettest.
+// pair is the two ends of a connection. What servers do with theirs is told in internal/testkit/nettest.
 func pair(t *testing.T) (client *memnet.Conn, server net.Conn) {
 	n := memnet.New()
 	l, err := n.Listen(at)

@@ -15,7 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/net/tcp"
 )
 
-// What both twins do is told in net/nettest; here is what only sockets can do.
+// What both twins do is told in internal/testkit/nettest; here is what only sockets can do.
 
 const bound = 20 * time.Second
 

@@ -12,7 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/disk/simdisk"
-	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance"
+	"github.com/zoobreak/zoobreak/internal/testkit/conformance"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/node/host"

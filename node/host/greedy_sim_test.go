@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance"
+	"github.com/zoobreak/zoobreak/internal/testkit/conformance"
 	"github.com/zoobreak/zoobreak/net/simnet"
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/sim"

@@ -23,9 +23,9 @@ const (
 var Lights = []Light{
 	{"history", []string{xText}, "anything may record a history; it reads files in UTF-16 too"},
 	{"checkers/...", []string{porcupine, xText}, "the independent linearizability checker, and what history needs"},
-	{"client/runtimetest", []string{"github.com/stretchr/testify", "go.yaml.in/yaml/v3"}, "tests of a twin build the suite, nobody else does"},
-	{"client/clienttest", []string{"github.com/stretchr/testify", "go.yaml.in/yaml/v3"}, "tests of a client build the suite, nobody else does"},
-	{"client/zk", []string{"github.com/go-zookeeper/zk"}, "is that library under the interface"},
+	{"internal/testkit/runtimetest", []string{"github.com/stretchr/testify", "go.yaml.in/yaml/v3"}, "tests of a twin build the suite, nobody else does"},
+	{"internal/testkit/clienttest", []string{"github.com/stretchr/testify", "go.yaml.in/yaml/v3"}, "tests of a client build the suite, nobody else does"},
+	{"internal/testkit/zk", []string{"github.com/go-zookeeper/zk"}, "is that library under the interface"},
 	{"client/record", []string{xText}, "what history needs"},
 	{"client/...", nil, "production code may use the client"},
 	{"recipes/...", nil, "production code may use the recipes"},

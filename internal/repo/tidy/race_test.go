@@ -14,7 +14,7 @@ import (
 // unraced are packages outside the pure zone that make race leaves out.
 var unraced = map[string]string{
 	"internal/testkit/browser":                      "is raced in the tests of reports/ui, which use it",
-	"internal/zookeeper/conformance/overtcp":        "its test runs the register example on net/tcp, which is raced",
+	"internal/testkit/conformance/overtcp":          "its test runs the register example on net/tcp, which is raced",
 	"bench/recipes/coord":                           "it is the input of a benchmark",
 	"bench/recipes":                                 "it runs one command at a time",
 	"bench/recipes/services":                        "it is the input of a benchmark",

@@ -3,9 +3,9 @@
 // Owns: a few servers, one machine with a program on it, and what goes wrong at the edge of each of the program's
 // clients.
 //
-// Does not own: the stories (client/clienttest, recipes), or faults that a seed draws (sim/fault).
+// Does not own: the stories (internal/testkit/clienttest, recipes), or faults that a seed draws (sim/fault).
 //
-// May import: client/clienttest, client/native, scenarios, and the simulator.
+// May import: internal/testkit/clienttest, client/native, scenarios, and the simulator.
 //
 // Start reading at: Start.
 package simstage

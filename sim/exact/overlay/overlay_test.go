@@ -77,7 +77,7 @@ func TestEqualSeedsGiveEqualRuns(t *testing.T) {
 	exact, err := Prepare("")
 	require.NoError(t, err)
 	out, err := exact.Command("", "test", "-count=1", "-v", "github.com/zoobreak/zoobreak/sim/exact", "github.com/zoobreak/zoobreak/sim/guest", "github.com/zoobreak/zoobreak/hunt/worker",
-		"github.com/zoobreak/zoobreak/disk/disktest").CombinedOutput()
+		"github.com/zoobreak/zoobreak/internal/testkit/disktest").CombinedOutput()
 	require.NoError(t, err, string(out))
 	require.Regexp(t, slowtest.Size("40", "200")+` runs, each [0-9a-f]{16} after \d+ events`, string(out))
 	t.Log(string(out))

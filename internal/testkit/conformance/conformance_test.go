@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance"
+	"github.com/zoobreak/zoobreak/internal/testkit/conformance"
 )
 
 const recording = `{"meta":{"script":"hand","opts":["tickTime=500"]}}

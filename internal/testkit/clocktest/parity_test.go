@@ -7,11 +7,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/clock/clocktest"
 	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/clock/simclock"
 	"github.com/zoobreak/zoobreak/clock/wall"
 	"github.com/zoobreak/zoobreak/internal/lib/inbox"
+	"github.com/zoobreak/zoobreak/internal/testkit/clocktest"
 )
 
 func TestSimulated(t *testing.T) { clocktest.Run(t, simulatedWorld) }

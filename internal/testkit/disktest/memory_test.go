@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/disk"
-	"github.com/zoobreak/zoobreak/disk/disktest"
 	"github.com/zoobreak/zoobreak/disk/memdisk"
 	"github.com/zoobreak/zoobreak/internal/lib/inbox"
+	"github.com/zoobreak/zoobreak/internal/testkit/disktest"
 )
 
 func TestMemory(t *testing.T) { disktest.Run(t, memoryWorld) }

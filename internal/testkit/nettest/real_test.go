@@ -17,8 +17,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/lib/inbox"
+	"github.com/zoobreak/zoobreak/internal/testkit/nettest"
 	"github.com/zoobreak/zoobreak/net"
-	"github.com/zoobreak/zoobreak/net/nettest"
 	"github.com/zoobreak/zoobreak/net/tcp"
 )
 

@@ -5,7 +5,7 @@
 //
 // Does not own: starting servers, or what they are to answer.
 //
-// May import: internal/zookeeper/conformance.
+// May import: internal/testkit/conformance.
 //
 // Start reading at: World.
 package overtcp

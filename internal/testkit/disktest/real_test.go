@@ -13,9 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/disk"
-	"github.com/zoobreak/zoobreak/disk/disktest"
 	"github.com/zoobreak/zoobreak/disk/osdisk"
 	"github.com/zoobreak/zoobreak/internal/lib/inbox"
+	"github.com/zoobreak/zoobreak/internal/testkit/disktest"
 )
 
 func TestReal(t *testing.T) { disktest.Run(t, realWorld) }

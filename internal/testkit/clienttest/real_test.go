@@ -8,11 +8,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/client"
-	"github.com/zoobreak/zoobreak/client/clienttest"
 	"github.com/zoobreak/zoobreak/client/dial"
 	"github.com/zoobreak/zoobreak/client/realtime"
-	"github.com/zoobreak/zoobreak/client/zk"
+	"github.com/zoobreak/zoobreak/internal/testkit/clienttest"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+	"github.com/zoobreak/zoobreak/internal/testkit/zk"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/zooserver"
 )

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/disk"
-	"github.com/zoobreak/zoobreak/disk/disktest"
+	"github.com/zoobreak/zoobreak/internal/testkit/disktest"
 )
 
 // asLimited in the environment makes TestRealFull the process of which the system limits

@@ -6,9 +6,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/client"
-	"github.com/zoobreak/zoobreak/client/clienttest"
 	"github.com/zoobreak/zoobreak/client/record"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/testkit/clienttest"
 	"github.com/zoobreak/zoobreak/internal/testkit/simstage"
 )
 

@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/client"
-	"github.com/zoobreak/zoobreak/client/runtimetest"
+	"github.com/zoobreak/zoobreak/internal/testkit/runtimetest"
 )
 
 // step is one call of a random program. None takes time, so that the order of everything

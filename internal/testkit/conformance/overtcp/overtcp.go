@@ -8,7 +8,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/zoobreak/zoobreak/internal/zookeeper/conformance"
+	"github.com/zoobreak/zoobreak/internal/testkit/conformance"
 )
 
 // World is a server at an address.

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/lib/inbox"
+	"github.com/zoobreak/zoobreak/internal/testkit/nettest"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/memnet"
-	"github.com/zoobreak/zoobreak/net/nettest"
 	"github.com/zoobreak/zoobreak/net/tcp"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/clock/kernel"
+	"github.com/zoobreak/zoobreak/internal/testkit/nettest"
 	"github.com/zoobreak/zoobreak/net"
-	"github.com/zoobreak/zoobreak/net/nettest"
 	"github.com/zoobreak/zoobreak/net/simnet"
 )
 
