@@ -27,7 +27,7 @@ func sourceOf(function reflect.Value) string {
 func inSimulator(file string) bool {
 	own, inModule := strings.CutPrefix(file, moduleRoot)
 	top, _, _ := strings.Cut(own, "/")
-	return inModule && slices.Contains([]string{"sim", "net", "scenarios", "zootest", "internal"}, top) && !strings.HasSuffix(file, "_test.go")
+	return inModule && slices.Contains([]string{"sim", "net", "clock", "checkers", "workloads", "scenarios", "hunt", "zootest", "internal"}, top) && !strings.HasSuffix(file, "_test.go")
 }
 
 func inStandardLibrary(file string) bool {

@@ -15,8 +15,8 @@ const maxFrames = 40
 
 const module = "github.com/zoobreak/zoobreak/"
 
-// harness lists the packages that call the code under test, or that it calls for the simulated machine.
-var harness = []string{"sim", "scenarios", "zootest", "internal", "cmd"}
+// harness lists the folders whose packages call the code under test, or that it calls for the simulated machine.
+var harness = []string{"sim", "scenarios", "hunt", "zootest", "internal", "cmd", "clock/kernel", "checkers", "workloads/workload"}
 
 var (
 	header   = regexp.MustCompile(`(?m)^goroutine \d+ .*:$`)
@@ -71,11 +71,11 @@ func site(function, file string, line int) history.Site {
 func origin(pkg, file string) history.Origin {
 	host, _, _ := strings.Cut(pkg, "/")
 	own, inModule := strings.CutPrefix(pkg, module)
-	top, _, _ := strings.Cut(own, "/")
+	hasPackage := func(folder string) bool { return strings.HasPrefix(own+"/", folder+"/") }
 	switch dir := path.Dir(file); {
 	case strings.HasSuffix(file, "_test.go"):
 		return history.InTest
-	case inModule && slices.Contains(harness, top):
+	case inModule && slices.ContainsFunc(harness, hasPackage):
 		return history.InSimulator
 	case !strings.Contains(host, ".") && (dir == pkg || strings.HasSuffix(dir, "/src/"+pkg) || strings.HasSuffix(dir, "/src/runtime")):
 		return history.InStandard

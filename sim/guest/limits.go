@@ -82,10 +82,13 @@ func (b *Bubble) Limits() (all []history.Limit) {
 	return all
 }
 
+// wrappers begin the names of library functions that make a call for their caller.
+var wrappers = []string{simulator + "/internal/", simulator + "/workloads/workload.", "golang.org/x/sys/"}
+
 // fromCaller drops the innermost frames that only serve or wrap a call.
 func fromCaller(frames []frame) []frame {
 	i := slices.IndexFunc(frames, func(f frame) bool {
-		wraps := strings.HasPrefix(f.function, simulator+"/internal/") || strings.HasPrefix(f.function, "golang.org/x/sys/")
+		wraps := slices.ContainsFunc(wrappers, func(prefix string) bool { return strings.HasPrefix(f.function, prefix) })
 		return f.origin() == history.InTest || f.origin() == history.InLibrary && !wraps
 	})
 	return frames[max(i, 0):]

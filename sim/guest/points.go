@@ -144,7 +144,7 @@ var standardSources = func() string {
 
 // ofProgram reports whether a frame is in neither the standard library nor the simulator.
 func ofProgram(f runtime.Frame) bool {
-	for _, simulator := range []string{"sim/guest.", "sim/exact.", "sim.", "sim/host/guestfs.", "sim/host/machine"} {
+	for _, simulator := range []string{"sim/guest.", "sim/exact.", "sim.", "sim/host/guestfs.", "sim/host/machine", "sim/host/internal/", "sim/internal/procfs."} {
 		if strings.HasPrefix(f.Function, "github.com/zoobreak/zoobreak/"+simulator) {
 			return false
 		}

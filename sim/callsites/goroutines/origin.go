@@ -25,7 +25,7 @@ func SiteOf(function, file string, line int, standardRoot string) history.Site {
 	switch {
 	case strings.HasSuffix(file, "_test.go"):
 		s.Origin = history.InTest
-	case strings.HasPrefix(s.Package, simulator+"/sim/"), s.Package == simulator+"/sim/host/goclient":
+	case strings.HasPrefix(s.Package, simulator+"/sim/"), s.Package == simulator+"/clock/kernel":
 		s.Origin = history.InSimulator
 	case standardRoot != "" && strings.HasPrefix(file, standardRoot), standardRoot == "" && !strings.Contains(host, "."), MakesWait(function):
 		s.Origin = history.InStandard
