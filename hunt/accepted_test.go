@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"os"
@@ -15,17 +15,17 @@ import (
 func TestReadAcceptances(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "accepted.json")
 	today := time.Date(2027, 1, 31, 15, 0, 0, 0, time.UTC)
-	none, _, err := campaign.ReadAcceptances(file, today)
+	none, _, err := hunt.ReadAcceptances(file, today)
 	require.NoError(t, err)
 	require.Empty(t, none)
 	say := func(text string) { require.NoError(t, os.WriteFile(file, []byte(text), 0o666)) }
 
 	say(`[{"rule": "A", "reason": "x"}, {"rule": "B", "reason": "y", "until": "2027-01-31"}, {"rule": "C", "reason": "z", "until": "2027-01-30"}]`)
-	accepted, expired, err := campaign.ReadAcceptances(file, today)
+	accepted, expired, err := hunt.ReadAcceptances(file, today)
 	require.NoError(t, err)
-	require.Equal(t, []campaign.Acceptance{{Rule: "A", Reason: "x"}, {Rule: "B", Reason: "y", Until: "2027-01-31"}}, accepted)
-	require.Equal(t, []campaign.Acceptance{{Rule: "C", Reason: "z", Until: "2027-01-30"}}, expired)
-	accepted, _, err = campaign.ReadAcceptances(file, today.Add(9*time.Hour))
+	require.Equal(t, []hunt.Acceptance{{Rule: "A", Reason: "x"}, {Rule: "B", Reason: "y", Until: "2027-01-31"}}, accepted)
+	require.Equal(t, []hunt.Acceptance{{Rule: "C", Reason: "z", Until: "2027-01-30"}}, expired)
+	accepted, _, err = hunt.ReadAcceptances(file, today.Add(9*time.Hour))
 	require.NoError(t, err)
 	require.Len(t, accepted, 1, "from midnight on")
 
@@ -37,7 +37,7 @@ func TestReadAcceptances(t *testing.T) {
 		`{}`:                                              "line 1: it is an object, and must be a list",
 	} {
 		say(text)
-		_, _, err := campaign.ReadAcceptances(file, today)
+		_, _, err := hunt.ReadAcceptances(file, today)
 		require.ErrorContains(t, err, says)
 	}
 }

@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"path/filepath"
@@ -30,8 +30,8 @@ func sighted() *scenarios.Scenario {
 // Each campaign plants a bug and sees whether it is noticed; if not, it is invalid, and it says where it plants none.
 func TestACampaignHasACanary(t *testing.T) {
 	slowtest.Mark(t)
-	only := func(s *scenarios.Scenario) campaign.Config {
-		return campaign.Config{Scenarios: []*scenarios.Scenario{s}, From: 1, To: 3, Canary: 4, Pool: newPool(t, 2)}
+	only := func(s *scenarios.Scenario) hunt.Config {
+		return hunt.Config{Scenarios: []*scenarios.Scenario{s}, From: 1, To: 3, Canary: 4, Pool: newPool(t, 2)}
 	}
 	unseen := only(blind())
 	single := only(sighted())
@@ -39,7 +39,7 @@ func TestACampaignHasACanary(t *testing.T) {
 	wanted := only(sighted())
 	wanted.Wanted = "something"
 	for name, c := range map[string]struct {
-		cfg    campaign.Config
+		cfg    hunt.Config
 		says   string
 		missed bool
 	}{
@@ -53,14 +53,14 @@ func TestACampaignHasACanary(t *testing.T) {
 			if name == "time stands still" {
 				c.cfg.Pool.Patience = 200 * time.Millisecond
 			}
-			summary, _, err := campaign.Hunt(t.Context(), c.cfg)
+			summary, _, err := hunt.Hunt(t.Context(), c.cfg)
 			require.NoError(t, err)
 			require.Equal(t, c.says, summary.Canary.String())
 			require.Equal(t, c.missed, summary.Canary.Missed())
 			require.LessOrEqual(t, summary.Runs, 3, "its runs are not those of the campaign")
 		})
 	}
-	summary, _, err := campaign.Hunt(t.Context(), wanted)
+	summary, _, err := hunt.Hunt(t.Context(), wanted)
 	require.NoError(t, err)
 	require.Nil(t, summary.Canary)
 	require.False(t, summary.Canary.Missed())
@@ -68,20 +68,20 @@ func TestACampaignHasACanary(t *testing.T) {
 
 // Of merged shards the worst canary counts, in whatever order they come, and a file keeps it.
 func TestMergedResultsHaveTheWorstCanary(t *testing.T) {
-	found, missed := &campaign.Canary{Bug: "b", Scenario: "s", Runs: 1, Rule: "r"}, &campaign.Canary{Bug: "b", Scenario: "s", Runs: 5}
-	skipped := &campaign.Canary{Skipped: "why"}
-	for _, c := range []struct{ a, b, want *campaign.Canary }{
+	found, missed := &hunt.Canary{Bug: "b", Scenario: "s", Runs: 1, Rule: "r"}, &hunt.Canary{Bug: "b", Scenario: "s", Runs: 5}
+	skipped := &hunt.Canary{Skipped: "why"}
+	for _, c := range []struct{ a, b, want *hunt.Canary }{
 		{found, missed, missed}, {found, nil, found}, {skipped, found, found}, {skipped, missed, missed}, {nil, nil, nil},
-		{found, &campaign.Canary{Bug: "b", Scenario: "s", Runs: 2, Rule: "a"}, &campaign.Canary{Bug: "b", Scenario: "s", Runs: 2, Rule: "a"}},
+		{found, &hunt.Canary{Bug: "b", Scenario: "s", Runs: 2, Rule: "a"}, &hunt.Canary{Bug: "b", Scenario: "s", Runs: 2, Rule: "a"}},
 	} {
-		with := func(x *campaign.Canary) *campaign.Result { return &campaign.Result{Program: program, Canary: x} }
+		with := func(x *hunt.Canary) *hunt.Result { return &hunt.Result{Program: program, Canary: x} }
 		one, other := mustMerge(t, with(c.a), with(c.b)), mustMerge(t, with(c.b), with(c.a))
 		require.Equal(t, c.want, one.Canary)
 		require.Equal(t, c.want, other.Canary)
 		require.Equal(t, c.want, one.Summary().Canary)
 		file := filepath.Join(t.TempDir(), "result")
 		require.NoError(t, one.Save(file))
-		back, err := campaign.LoadResult(file)
+		back, err := hunt.LoadResult(file)
 		require.NoError(t, err)
 		require.Equal(t, c.want, back.Canary)
 	}

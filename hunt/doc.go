@@ -1,4 +1,4 @@
-// Package campaign hunts: many plans on many workers, and what is made of a failure.
+// Package hunt hunts: many plans on many workers, and what is made of a failure.
 //
 // Owns: spreading seeds over workers and shards, making and merging the runs of each, findings by signature, confirming,
 // shrinking, the files of a finding, and results of campaigns that can be merged.
@@ -11,4 +11,4 @@
 // is what a strategy learns (explore.go).
 //
 // Start reading at: Hunt; then Found, and Merge.
-package campaign
+package hunt

@@ -1,4 +1,4 @@
-package campaign
+package hunt
 
 // What the command zoobreak tells the tests that it starts, and the copy of itself that takes
 // over, by their environment.

@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"strings"
@@ -29,7 +29,7 @@ func TestAStrategyHuntsAlikeOnAnyNumberOfWorkers(t *testing.T) {
 				made++
 			}
 		}
-		summary, found, err := campaign.Hunt(t.Context(), cfg)
+		summary, found, err := hunt.Hunt(t.Context(), cfg)
 		require.NoError(t, err)
 		require.Equal(t, 60, summary.Runs)
 		require.Greater(t, made, 20)
@@ -47,12 +47,12 @@ func TestAStrategyHuntsAlikeOnAnyNumberOfWorkers(t *testing.T) {
 
 // The shards of such a hunt explore for themselves; together they have every number once, and can be merged.
 func TestShardsOfAStrategyMakeOneCampaign(t *testing.T) {
-	var all *campaign.Result
+	var all *hunt.Result
 	for i := range uint64(2) {
-		cfg := campaign.Config{Scenarios: only(servers()), From: 1, To: 9, Strategy: search.Guided, Shard: campaign.Shard{Index: i + 1, Of: 2}, Pool: newPool(t, 2)}
-		r := campaign.Begin(cfg, "v1", "abc")
+		cfg := hunt.Config{Scenarios: only(servers()), From: 1, To: 9, Strategy: search.Guided, Shard: hunt.Shard{Index: i + 1, Of: 2}, Pool: newPool(t, 2)}
+		r := hunt.Begin(cfg, "v1", "abc")
 		cfg.Listen.Record = r.Add
-		_, _, err := campaign.Hunt(t.Context(), cfg)
+		_, _, err := hunt.Hunt(t.Context(), cfg)
 		require.NoError(t, err)
 		require.Len(t, r.Runs, 5-int(i))
 		if all == nil {
@@ -68,13 +68,13 @@ func TestShardsOfAStrategyMakeOneCampaign(t *testing.T) {
 	}
 	other := *all
 	other.Program.Strategy = ""
-	_, err := campaign.Merge(all, &other)
+	_, err := hunt.Merge(all, &other)
 	require.ErrorContains(t, err, "the strategy differs")
 }
 
 func TestAStrategyHuntsForATime(t *testing.T) {
-	cfg := campaign.Config{Scenarios: only(servers()), From: 1, For: 50 * time.Millisecond, Strategy: search.Uniform, Pool: newPool(t, 1)}
-	summary, _, err := campaign.Hunt(t.Context(), cfg)
+	cfg := hunt.Config{Scenarios: only(servers()), From: 1, For: 50 * time.Millisecond, Strategy: search.Uniform, Pool: newPool(t, 1)}
+	summary, _, err := hunt.Hunt(t.Context(), cfg)
 	require.NoError(t, err)
 	require.Positive(t, summary.Runs)
 	require.Less(t, summary.Runs, 1000)

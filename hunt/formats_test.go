@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"flag"

@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"os"
@@ -11,11 +11,11 @@ import (
 )
 
 // leftBehind returns a finding that a hunt has saved in a directory of its own. All have one name.
-func leftBehind(t *testing.T, digest string) campaign.Told {
+func leftBehind(t *testing.T, digest string) hunt.Told {
 	t.Helper()
-	f := campaign.Told{Out: t.TempDir(), Dir: "lock", Digest: digest}
+	f := hunt.Told{Out: t.TempDir(), Dir: "lock", Digest: digest}
 	require.NoError(t, os.Mkdir(filepath.Join(f.Out, f.Dir), 0o777))
-	require.NoError(t, os.WriteFile(filepath.Join(f.Out, f.Dir, campaign.FindingFile), []byte(`{"version": 1, "scenario": "lock", "digest": "`+digest+`"}`), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(f.Out, f.Dir, hunt.FindingFile), []byte(`{"version": 1, "scenario": "lock", "digest": "`+digest+`"}`), 0o666))
 	return f
 }
 
@@ -43,9 +43,9 @@ func TestADirectoryOfAnotherRunIsNoCopy(t *testing.T) {
 }
 
 func TestAGatheredResultPointsAtTheCopies(t *testing.T) {
-	first, later, lost := leftBehind(t, "aa"), leftBehind(t, "bb"), campaign.Told{Out: "gone", Dir: "queue"}
+	first, later, lost := leftBehind(t, "aa"), leftBehind(t, "bb"), hunt.Told{Out: "gone", Dir: "queue"}
 	lost.Finding.Signature = "another"
-	r, out := &campaign.Result{Findings: []campaign.Told{first, later, lost}}, t.TempDir()
+	r, out := &hunt.Result{Findings: []hunt.Told{first, later, lost}}, t.TempDir()
 	for range 2 {
 		require.Len(t, r.Gather(out), 1)
 		require.Equal(t, []string{out, later.Out, "gone"}, []string{r.Findings[0].Out, r.Findings[1].Out, r.Findings[2].Out})

@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"context"
@@ -154,15 +154,15 @@ var losingSeed = sync.OnceValue(func() uint64 {
 })
 
 // losing is a hunt that finds the bug that is switched on, at its sixth seed.
-func losing(t *testing.T, workers int) campaign.Config {
-	return campaign.Config{
+func losing(t *testing.T, workers int) hunt.Config {
+	return hunt.Config{
 		Scenarios: only(servers()), From: losingSeed() - 5, To: losingSeed() + 4, Bugs: []string{"ack-before-sync"},
 		KeepGoing: true, Confirm: 2, Shrink: slowtest.Size(8, 25), Pool: newPool(t, workers),
 	}
 }
 
 // result is what must not depend on the machine.
-func result(t *testing.T, s campaign.Summary, found []campaign.Found) string {
+func result(t *testing.T, s hunt.Summary, found []hunt.Found) string {
 	t.Helper()
 	s.WallNS = 0
 	text, err := json.MarshalIndent(s, "", " ")
@@ -182,17 +182,17 @@ func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it hunts and shrinks several times")
 	}
-	for name, config := range map[string]func(*testing.T, int) campaign.Config{
-		"clean": func(t *testing.T, n int) campaign.Config {
-			return campaign.Config{Scenarios: []*scenarios.Scenario{servers(), idler()}, From: 1, To: 20, Pool: newPool(t, n)}
+	for name, config := range map[string]func(*testing.T, int) hunt.Config{
+		"clean": func(t *testing.T, n int) hunt.Config {
+			return hunt.Config{Scenarios: []*scenarios.Scenario{servers(), idler()}, From: 1, To: 20, Pool: newPool(t, n)}
 		},
 		"keeps going": losing,
-		"stops": func(t *testing.T, n int) campaign.Config {
+		"stops": func(t *testing.T, n int) hunt.Config {
 			c := losing(t, n)
 			c.KeepGoing = false
 			return c
 		},
-		"looks for a better one": func(t *testing.T, n int) campaign.Config {
+		"looks for a better one": func(t *testing.T, n int) hunt.Config {
 			c := losing(t, n)
 			c.KeepGoing, c.Extra = false, 3
 			return c
@@ -203,7 +203,7 @@ func TestTheNumberOfWorkersChangesNothing(t *testing.T) {
 		}
 		want := ""
 		for _, workers := range slowtest.Size([]int{1, 4}, []int{1, 2, 4}) {
-			summary, found, err := campaign.Hunt(t.Context(), config(t, workers))
+			summary, found, err := hunt.Hunt(t.Context(), config(t, workers))
 			require.NoError(t, err)
 			got := result(t, summary, found)
 			if want == "" {
@@ -225,7 +225,7 @@ func TestWhenAHuntStops(t *testing.T) {
 	}{{false, 0, 6}, {false, 3, 9}, {true, 0, 10}} {
 		cfg := losing(t, 2)
 		cfg.KeepGoing, cfg.Extra, cfg.Shrink, cfg.Confirm = c.keepGoing, c.extra, 0, 1
-		summary, found, err := campaign.Hunt(t.Context(), cfg)
+		summary, found, err := hunt.Hunt(t.Context(), cfg)
 		require.NoError(t, err)
 		require.Equal(t, c.run, summary.Runs)
 		require.Equal(t, summary.Findings, len(found))
@@ -240,20 +240,20 @@ func TestTheListenerHearsEverythingInOrder(t *testing.T) {
 	var seeds, told []string
 	var counts []int
 	shown := map[string]int{}
-	cfg.Listen = campaign.Listener{
+	cfg.Listen = hunt.Listener{
 		Run: func(o *outcome.Outcome) {
 			seeds = append(seeds, o.Seed)
 			for _, f := range o.Findings() {
 				shown[f.Signature]++
 			}
 		},
-		Progress: func(s campaign.Summary) { counts = append(counts, s.Runs) },
-		Finding: func(f campaign.Found) error {
+		Progress: func(s hunt.Summary) { counts = append(counts, s.Runs) },
+		Finding: func(f hunt.Found) error {
 			told = append(told, f.Finding.Signature)
 			return nil
 		},
 	}
-	summary, found, err := campaign.Hunt(t.Context(), cfg)
+	summary, found, err := hunt.Hunt(t.Context(), cfg)
 	require.NoError(t, err)
 	for i := range 10 {
 		require.Equal(t, strconv.Itoa(int(losingSeed())-5+i), seeds[i])
@@ -277,8 +277,8 @@ func TestAListenerCanFail(t *testing.T) {
 	cfg := losing(t, 2)
 	cfg.Shrink = 0
 	full := fmt.Errorf("no space left")
-	cfg.Listen.Finding = func(campaign.Found) error { return full }
-	_, found, err := campaign.Hunt(t.Context(), cfg)
+	cfg.Listen.Finding = func(hunt.Found) error { return full }
+	_, found, err := hunt.Hunt(t.Context(), cfg)
 	require.ErrorIs(t, err, full)
 	require.Len(t, found, 1)
 }
@@ -288,13 +288,13 @@ func TestAnInterruptedHuntTellsWhatItHas(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	var seeds []string
-	cfg := campaign.Config{Scenarios: only(servers()), From: 1, To: 1_000_000, Pool: newPool(t, 2)}
+	cfg := hunt.Config{Scenarios: only(servers()), From: 1, To: 1_000_000, Pool: newPool(t, 2)}
 	cfg.Listen.Run = func(o *outcome.Outcome) {
 		if seeds = append(seeds, o.Seed); len(seeds) == 5 {
 			cancel()
 		}
 	}
-	summary, found, err := campaign.Hunt(ctx, cfg)
+	summary, found, err := hunt.Hunt(ctx, cfg)
 	require.NoError(t, err)
 	require.Empty(t, found)
 	require.GreaterOrEqual(t, summary.Runs, 5)
@@ -308,9 +308,9 @@ func TestAnInterruptedHuntTellsWhatItHas(t *testing.T) {
 func TestAnInterruptedHuntForATimeIsIncomplete(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	cfg := campaign.Config{Scenarios: only(servers()), From: 1, For: time.Hour, Pool: newPool(t, 1)}
+	cfg := hunt.Config{Scenarios: only(servers()), From: 1, For: time.Hour, Pool: newPool(t, 1)}
 	cfg.Listen.Run = func(*outcome.Outcome) { cancel() }
-	summary, _, err := campaign.Hunt(ctx, cfg)
+	summary, _, err := hunt.Hunt(ctx, cfg)
 	require.NoError(t, err)
 	require.Positive(t, summary.Missing)
 }
@@ -325,7 +325,7 @@ func TestAnInterruptedHuntTellsItsFindings(t *testing.T) {
 			cancel()
 		}
 	}
-	_, found, err := campaign.Hunt(ctx, cfg)
+	_, found, err := hunt.Hunt(ctx, cfg)
 	require.NoError(t, err)
 	require.Len(t, found, 2)
 	for _, f := range found {
@@ -341,7 +341,7 @@ func TestAnInterruptedHuntTellsItsFindings(t *testing.T) {
 func TestAHuntOfNothingIsHollow(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	summary, _, err := campaign.Hunt(ctx, campaign.Config{Scenarios: only(servers()), From: 1, To: 9, Pool: newPool(t, 1)})
+	summary, _, err := hunt.Hunt(ctx, hunt.Config{Scenarios: only(servers()), From: 1, To: 9, Pool: newPool(t, 1)})
 	require.NoError(t, err)
 	require.Zero(t, summary.Runs)
 	require.Equal(t, []string{"nothing was run"}, summary.Hollow)
@@ -351,8 +351,8 @@ func TestAHuntOfNothingIsHollow(t *testing.T) {
 func TestHollowSaysWhatNeverHappened(t *testing.T) {
 	t.Parallel()
 	slowtest.Mark(t)
-	hunt := func(s *scenarios.Scenario, to uint64) campaign.Summary {
-		summary, _, err := campaign.Hunt(t.Context(), campaign.Config{Scenarios: only(s), From: 1, To: to, Pool: newPool(t, 1)})
+	hunt := func(s *scenarios.Scenario, to uint64) hunt.Summary {
+		summary, _, err := hunt.Hunt(t.Context(), hunt.Config{Scenarios: only(s), From: 1, To: to, Pool: newPool(t, 1)})
 		require.NoError(t, err)
 		return summary
 	}
@@ -367,7 +367,7 @@ func TestHollowSaysWhatNeverHappened(t *testing.T) {
 
 // A hunt by time runs whole seeds, in order, until the time is over.
 func TestAHuntByTimeEnds(t *testing.T) {
-	summary, _, err := campaign.Hunt(t.Context(), campaign.Config{Scenarios: only(servers()), From: 1, For: 50 * time.Millisecond, Pool: newPool(t, 1)})
+	summary, _, err := hunt.Hunt(t.Context(), hunt.Config{Scenarios: only(servers()), From: 1, For: 50 * time.Millisecond, Pool: newPool(t, 1)})
 	require.NoError(t, err)
 	require.Positive(t, summary.Runs)
 	require.GreaterOrEqual(t, time.Duration(summary.WallNS), 50*time.Millisecond)
@@ -375,8 +375,8 @@ func TestAHuntByTimeEnds(t *testing.T) {
 
 // Repeats of an exact scenario that run differently are counted, whatever they find.
 func TestAScenarioThatIsNotExactIsNoticed(t *testing.T) {
-	cfg := campaign.Config{Scenarios: only(drifter()), From: 1, To: 1, Confirm: 4, Pool: newPool(t, 1)}
-	summary, found, err := campaign.Hunt(t.Context(), cfg)
+	cfg := hunt.Config{Scenarios: only(drifter()), From: 1, To: 1, Confirm: 4, Pool: newPool(t, 1)}
+	summary, found, err := hunt.Hunt(t.Context(), cfg)
 	require.NoError(t, err)
 	require.Equal(t, 3, summary.Mismatches)
 	require.Equal(t, 4, found[0].Reproduced)
@@ -387,7 +387,7 @@ func TestAScenarioThatIsNotExactIsNoticed(t *testing.T) {
 func TestAHangIsToldAtOnce(t *testing.T) {
 	pool := newPool(t, 1)
 	pool.Patience = 200 * time.Millisecond
-	summary, found, err := campaign.Hunt(t.Context(), campaign.Config{
+	summary, found, err := hunt.Hunt(t.Context(), hunt.Config{
 		Scenarios: only(hanger()), From: 1, To: 100, KeepGoing: true, Confirm: 20, Shrink: 400, Pool: pool,
 	})
 	require.NoError(t, err)
@@ -398,8 +398,8 @@ func TestAHangIsToldAtOnce(t *testing.T) {
 
 // A request that no worker can run ends the hunt with what is wrong.
 func TestAHuntOfTheImpossibleIsAnError(t *testing.T) {
-	cfg := campaign.Config{Scenarios: only(servers()), From: 1, To: 9, Bugs: []string{"typo"}, Pool: newPool(t, 2)}
-	_, found, err := campaign.Hunt(t.Context(), cfg)
+	cfg := hunt.Config{Scenarios: only(servers()), From: 1, To: 9, Bugs: []string{"typo"}, Pool: newPool(t, 2)}
+	_, found, err := hunt.Hunt(t.Context(), cfg)
 	require.EqualError(t, err, `bugs[0]: scenario servers has no bug "typo"; see: zoobreak list bugs`)
 	require.Empty(t, found)
 }
@@ -408,7 +408,7 @@ func TestTheMostTellingFindingComesFirst(t *testing.T) {
 	belief := outcome.Finding{Checker: "belief", Class: outcome.Limitation}
 	bug := outcome.Finding{Checker: "orphan", Class: outcome.Bug}
 	effect := outcome.Finding{Checker: "effects", Class: outcome.Limitation}
-	require.Equal(t, effect, campaign.Telling([]outcome.Finding{belief, bug, effect}))
-	require.Equal(t, bug, campaign.Telling([]outcome.Finding{belief, bug}))
-	require.Equal(t, belief, campaign.Telling([]outcome.Finding{belief}))
+	require.Equal(t, effect, hunt.Telling([]outcome.Finding{belief, bug, effect}))
+	require.Equal(t, bug, hunt.Telling([]outcome.Finding{belief, bug}))
+	require.Equal(t, belief, hunt.Telling([]outcome.Finding{belief}))
 }

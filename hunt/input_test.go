@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"bytes"
@@ -20,7 +20,7 @@ func packed(text []byte) string {
 	w, _ := zlib.NewWriterLevel(&b, zlib.BestSpeed)
 	w.Write(text)
 	w.Close()
-	return campaign.LinePrefix + base64.RawURLEncoding.EncodeToString(b.Bytes())
+	return hunt.LinePrefix + base64.RawURLEncoding.EncodeToString(b.Bytes())
 }
 
 func TestEncodingAndBlanksDoNotChangeAPlan(t *testing.T) {
@@ -34,12 +34,12 @@ func TestEncodingAndBlanksDoNotChangeAPlan(t *testing.T) {
 			wide = append(wide, byte(u), byte(u>>8))
 		}
 		for _, file := range [][]byte{[]byte(windows), wide} {
-			got, err := campaign.ParseRepro(file)
+			got, err := hunt.ParseRepro(file)
 			require.NoError(t, err)
 			require.Equal(t, r.Plan, got.Plan)
 		}
 	}
-	got, err := campaign.LoadRepro(" " + line[:9] + " \u200b" + line[9:] + "\u00a0\n")
+	got, err := hunt.LoadRepro(" " + line[:9] + " \u200b" + line[9:] + "\u00a0\n")
 	require.NoError(t, err)
 	require.Equal(t, r.Plan, got.Plan)
 }
@@ -47,9 +47,9 @@ func TestEncodingAndBlanksDoNotChangeAPlan(t *testing.T) {
 func TestAHugePlanIsRefusedBeforeItIsDecoded(t *testing.T) {
 	t.Parallel()
 	plan := func(ops int) []byte { return []byte(`{"version":1,"ops":[` + strings.Repeat("{},", ops) + "{}]}") }
-	_, err := campaign.ParseLine(packed(plan(1_000_000)))
+	_, err := hunt.ParseLine(packed(plan(1_000_000)))
 	require.ErrorContains(t, err, "unpacks to more than 2 MiB")
-	_, err = campaign.ParseLine(packed(plan(300_000)))
+	_, err = hunt.ParseLine(packed(plan(300_000)))
 	require.ErrorContains(t, err, "at most 200000 are allowed")
 }
 
@@ -57,18 +57,18 @@ func TestTheLargestBuiltInPlanFitsIntoALine(t *testing.T) {
 	t.Parallel()
 	s := scenarios.Edges()
 	s.Clients = 64
-	r := &campaign.Repro{Version: campaign.ReproVersion, Plan: s.Draw(1)}
-	_, err := campaign.ParseLine(packed(r.Plan.Compact()))
+	r := &hunt.Repro{Version: hunt.ReproVersion, Plan: s.Draw(1)}
+	_, err := hunt.ParseLine(packed(r.Plan.Compact()))
 	require.NoError(t, err)
 }
 
 // survives requires that whatever was read is valid, and is read again as the same once it is written.
-func survives(t *testing.T, r *campaign.Repro, err error) {
+func survives(t *testing.T, r *hunt.Repro, err error) {
 	if err != nil {
 		return
 	}
 	require.NoError(t, r.Plan.Validate())
-	again, err := campaign.ParseRepro(r.JSON())
+	again, err := hunt.ParseRepro(r.JSON())
 	require.NoError(t, err)
 	require.Equal(t, string(r.JSON()), string(again.JSON()))
 }
@@ -81,7 +81,7 @@ func FuzzPlan(f *testing.F) {
 		f.Add(p.Compact())
 	}
 	f.Fuzz(func(t *testing.T, file []byte) {
-		r, err := campaign.ParseRepro(file)
+		r, err := hunt.ParseRepro(file)
 		survives(t, r, err)
 	})
 }
@@ -92,10 +92,10 @@ func FuzzLine(f *testing.F) {
 	f.Add(line)
 	f.Add(string(sample().Plan.Compact()))
 	f.Fuzz(func(t *testing.T, text string) {
-		if !campaign.IsLine(text) {
+		if !hunt.IsLine(text) {
 			text = packed([]byte(text))
 		}
-		r, err := campaign.ParseLine(text)
+		r, err := hunt.ParseLine(text)
 		survives(t, r, err)
 	})
 }

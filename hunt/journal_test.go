@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"context"
@@ -14,18 +14,18 @@ import (
 )
 
 // journaled hunts with a page for each run, and is cut off behind so many, if that is not 0.
-func journaled(t *testing.T, c campaign.Config, out, build string, cutOff int) (runs []campaign.Run, err error) {
+func journaled(t *testing.T, c hunt.Config, out, build string, cutOff int) (runs []hunt.Run, err error) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	c.Journal, err = campaign.OpenJournal(out, build, c, true)
+	c.Journal, err = hunt.OpenJournal(out, build, c, true)
 	require.NoError(t, err)
 	c.Journal.Every = 0
-	c.Listen.Record = func(x campaign.Run) {
+	c.Listen.Record = func(x hunt.Run) {
 		if runs = append(runs, x); len(runs) == cutOff {
 			cancel()
 		}
 	}
-	_, _, err = campaign.Hunt(ctx, c)
+	_, _, err = hunt.Hunt(ctx, c)
 	return runs, err
 }
 
@@ -33,7 +33,7 @@ func journaled(t *testing.T, c campaign.Config, out, build string, cutOff int) (
 func TestAHuntIsResumed(t *testing.T) {
 	slowtest.Mark(t)
 	for _, strategy := range []string{"", "guided"} {
-		c, out := campaign.Config{Scenarios: only(servers()), From: 1, To: 24, Strategy: strategy, Pool: newPool(t, 1)}, t.TempDir()
+		c, out := hunt.Config{Scenarios: only(servers()), From: 1, To: 24, Strategy: strategy, Pool: newPool(t, 1)}, t.TempDir()
 		begun, err := journaled(t, c, out, "one build", 6)
 		require.NoError(t, err)
 		require.Less(t, len(begun), 20)
@@ -54,7 +54,7 @@ func TestAHuntIsResumed(t *testing.T) {
 
 // What is damaged, or stands in the place of something else, is run again.
 func TestADamagedJournalCostsOnlyRuns(t *testing.T) {
-	c, out := campaign.Config{Scenarios: only(servers()), From: 1, To: 4, Pool: newPool(t, 1)}, t.TempDir()
+	c, out := hunt.Config{Scenarios: only(servers()), From: 1, To: 4, Pool: newPool(t, 1)}, t.TempDir()
 	first, err := journaled(t, c, out, "", 0)
 	require.NoError(t, err)
 	pages, err := filepath.Glob(filepath.Join(out, "journal-*", "*"))
@@ -68,7 +68,7 @@ func TestADamagedJournalCostsOnlyRuns(t *testing.T) {
 		require.Equal(t, first[i].Digest, again[i].Digest, i)
 	}
 
-	j, err := campaign.OpenJournal(out, "", c, false)
+	j, err := hunt.OpenJournal(out, "", c, false)
 	require.NoError(t, err)
 	require.False(t, j.Resumes())
 	require.NoFileExists(t, pages[0], "a hunt that is not to resume begins anew")
@@ -76,7 +76,7 @@ func TestADamagedJournalCostsOnlyRuns(t *testing.T) {
 
 // Workers that went down with their hunt are no finding of the one that resumes it.
 func TestALostWorkerIsAskedAgain(t *testing.T) {
-	c, out := campaign.Config{Scenarios: only(servers()), From: 1, To: 1, Pool: newPool(t, 1)}, t.TempDir()
+	c, out := hunt.Config{Scenarios: only(servers()), From: 1, To: 1, Pool: newPool(t, 1)}, t.TempDir()
 	c.Pool.Abort()
 	lost, err := journaled(t, c, out, "", 1)
 	require.NoError(t, err)
@@ -88,12 +88,12 @@ func TestALostWorkerIsAskedAgain(t *testing.T) {
 }
 
 func TestAHuntForATimeIsResumedAtItsFirstSeed(t *testing.T) {
-	c, out := campaign.Config{Scenarios: only(servers()), From: 5000, For: time.Hour, Pool: newPool(t, 1)}, t.TempDir()
+	c, out := hunt.Config{Scenarios: only(servers()), From: 5000, For: time.Hour, Pool: newPool(t, 1)}, t.TempDir()
 	_, err := journaled(t, c, out, "", 1)
 	require.NoError(t, err)
 	c.From = 9000
 	for _, resume := range []bool{true, false} {
-		j, err := campaign.OpenJournal(out, "", c, resume)
+		j, err := hunt.OpenJournal(out, "", c, resume)
 		require.NoError(t, err)
 		require.Equal(t, resume, j.Resumes())
 		require.Equal(t, resume, j.From == 5000)

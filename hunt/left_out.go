@@ -1,4 +1,4 @@
-package campaign
+package hunt
 
 // seedGaps finds the seeds of a hunt that lack a result. Those that have one come in ascending order.
 type seedGaps struct {

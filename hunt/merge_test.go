@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"context"
@@ -21,13 +21,13 @@ import (
 )
 
 // The program of the results below: one scenario is exact, and one is not.
-var program = campaign.Program{Version: "v1", Revision: "abc", Scenarios: []string{"servers", "lock"}, Accept: []string{"ME-belief"}}
+var program = hunt.Program{Version: "v1", Revision: "abc", Scenarios: []string{"servers", "lock"}, Accept: []string{"ME-belief"}}
 
 // drawResult draws what some hunt of the program over a few seeds may have written. What
 // servers do follows from the seed; what lock does, only most of the time.
-func drawResult(t *rapid.T, name string) *campaign.Result {
+func drawResult(t *rapid.T, name string) *hunt.Result {
 	from := rapid.Uint64Range(1, 8).Draw(t, name+" from")
-	r := &campaign.Result{Program: program, Ranges: []campaign.Range{{From: from, To: from + rapid.Uint64Range(0, 8).Draw(t, name+" more")}}}
+	r := &hunt.Result{Program: program, Ranges: []hunt.Range{{From: from, To: from + rapid.Uint64Range(0, 8).Draw(t, name+" more")}}}
 	for seed := r.Ranges[0].From; seed <= r.Ranges[0].To; seed++ {
 		if !rapid.Bool().Draw(t, name+" shard") {
 			continue
@@ -52,33 +52,33 @@ func drawResult(t *rapid.T, name string) *campaign.Result {
 }
 
 // aRun is a run whose content depends on seed and luck.
-func runOf(scenario string, seed, luck uint64) campaign.Run {
-	x := campaign.Run{
+func runOf(scenario string, seed, luck uint64) hunt.Run {
+	x := hunt.Run{
 		Scenario: scenario, Seed: scenarios.Seed{Root: seed}, Exact: scenario == "servers", Digest: fmt.Sprint(seed, luck), Verdict: outcome.Pass, Events: 10 * seed, Ops: int(seed + luck),
 		Examined: map[string]int{"agreement": int(seed), "orphan": 0}, Faults: map[string]outcome.Totals{"kill": {Armed: 1}}, Marks: map[string]int{"m": int(seed % 2), "n": 0},
 	}
 	if (seed+luck)%3 == 0 {
 		x.Verdict = outcome.Fail
-		x.Seen = []campaign.Sight{{Signature: fmt.Sprint("s", seed%2), Checker: "agreement", Rule: "r", Class: outcome.Bug}, {Signature: "b", Rule: "ME-belief"}}
+		x.Seen = []hunt.Sight{{Signature: fmt.Sprint("s", seed%2), Checker: "agreement", Rule: "r", Class: outcome.Bug}, {Signature: "b", Rule: "ME-belief"}}
 	}
 	return x
 }
 
-func toldOf(x campaign.Run, s campaign.Sight, of int) campaign.Told {
-	return campaign.Told{
+func toldOf(x hunt.Run, s hunt.Sight, of int) hunt.Told {
+	return hunt.Told{
 		Scenario: x.Scenario, Seed: x.Seed, Exact: x.Exact, Digest: "d", Plan: json.RawMessage(`{}`), Of: of, Reproduced: of, Dir: "dir",
 		Finding: outcome.Finding{Signature: s.Signature, Checker: s.Checker, Rule: s.Rule, Class: s.Class},
 	}
 }
 
-func mustMerge(t require.TestingT, a, b *campaign.Result) *campaign.Result {
-	c, err := campaign.Merge(a, b)
+func mustMerge(t require.TestingT, a, b *hunt.Result) *hunt.Result {
+	c, err := hunt.Merge(a, b)
 	require.NoError(t, err)
 	return c
 }
 
 // requireSame compares what would be written.
-func requireSame(t require.TestingT, a, b *campaign.Result, why string) {
+func requireSame(t require.TestingT, a, b *hunt.Result, why string) {
 	one, err := json.Marshal(a)
 	require.NoError(t, err)
 	other, err := json.Marshal(b)
@@ -107,7 +107,7 @@ func TestResultsAreReadAsTheyWereWritten(t *testing.T) {
 		a := drawResult(t, "a")
 		a = mustMerge(t, a, a) // in order
 		require.NoError(t, a.Save(file))
-		b, err := campaign.LoadResult(file)
+		b, err := hunt.LoadResult(file)
 		require.NoError(t, err)
 		requireSame(t, a, b, "read back")
 	})
@@ -117,21 +117,21 @@ func TestResultsAreReadAsTheyWereWritten(t *testing.T) {
 func TestMergedShardsTellWhatOneHuntTells(t *testing.T) {
 	t.Parallel()
 	slowtest.Mark(t)
-	hunt := func(shard campaign.Shard) (*campaign.Result, campaign.Summary, []campaign.Found) {
+	huntOf := func(shard hunt.Shard) (*hunt.Result, hunt.Summary, []hunt.Found) {
 		c := losing(t, 2)
 		c.Shard = shard
-		r := campaign.Begin(c, "v1", "abc")
-		c.Listen = campaign.Listener{Record: r.Add, Finding: func(f campaign.Found) error { r.Tell(f, ""); return nil }}
-		summary, found, err := campaign.Hunt(context.Background(), c)
+		r := hunt.Begin(c, "v1", "abc")
+		c.Listen = hunt.Listener{Record: r.Add, Finding: func(f hunt.Found) error { r.Tell(f, ""); return nil }}
+		summary, found, err := hunt.Hunt(context.Background(), c)
 		require.NoError(t, err)
 		return r, summary, found
 	}
-	whole, want, found := hunt(campaign.Shard{})
+	whole, want, found := huntOf(hunt.Shard{})
 	require.NotEmpty(t, found)
-	var parts []*campaign.Result
+	var parts []*hunt.Result
 	runs := 0
 	for i := range uint64(3) {
-		r, s, _ := hunt(campaign.Shard{Index: i + 1, Of: 3})
+		r, s, _ := huntOf(hunt.Shard{Index: i + 1, Of: 3})
 		parts, runs = append(parts, r), runs+s.Runs
 	}
 	require.Equal(t, want.Runs, runs, "every seed is in one shard")
@@ -140,7 +140,7 @@ func TestMergedShardsTellWhatOneHuntTells(t *testing.T) {
 	merged := mustMerge(t, half, parts[1])
 
 	covered := want.Overview(whole.Program, nil).Coverage
-	for _, s := range []campaign.Summary{merged.Summary(), whole.Summary()} {
+	for _, s := range []hunt.Summary{merged.Summary(), whole.Summary()} {
 		require.Equal(t, covered, s.Overview(whole.Program, nil).Coverage)
 		s.WallNS, want.WallNS, s.Survey, want.Survey = 0, 0, nil, nil
 		require.Equal(t, want, s)
@@ -154,22 +154,22 @@ func TestMergedShardsTellWhatOneHuntTells(t *testing.T) {
 
 // What does not belong together is refused, and says what differs.
 func TestMergeRefusesWhatDoesNotFit(t *testing.T) {
-	base := func() *campaign.Result {
-		return &campaign.Result{Program: program, Ranges: []campaign.Range{{From: 3, To: 3}}, Runs: []campaign.Run{runOf("servers", 3, 0)}}
+	base := func() *hunt.Result {
+		return &hunt.Result{Program: program, Ranges: []hunt.Range{{From: 3, To: 3}}, Runs: []hunt.Run{runOf("servers", 3, 0)}}
 	}
-	for want, change := range map[string]func(*campaign.Result){
-		`the version of zoobreak differs, "v1" and "v2": these are not shards of one hunt`:             func(r *campaign.Result) { r.Program.Version = "v2" },
-		`the revision of zoobreak's source differs, "abc" and "abd": these are not shards of one hunt`: func(r *campaign.Result) { r.Program.Revision = "abd" },
-		`the list of scenarios differs, ["servers" "lock"] and ["lock"]: these are not shards of one hunt`: func(r *campaign.Result) {
+	for want, change := range map[string]func(*hunt.Result){
+		`the version of zoobreak differs, "v1" and "v2": these are not shards of one hunt`:             func(r *hunt.Result) { r.Program.Version = "v2" },
+		`the revision of zoobreak's source differs, "abc" and "abd": these are not shards of one hunt`: func(r *hunt.Result) { r.Program.Revision = "abd" },
+		`the list of scenarios differs, ["servers" "lock"] and ["lock"]: these are not shards of one hunt`: func(r *hunt.Result) {
 			r.Program.Scenarios = []string{"lock"}
 		},
-		`the list of enabled bugs differs, [] and ["x"]: these are not shards of one hunt`:           func(r *campaign.Result) { r.Program.Bugs = []string{"x"} },
-		`the list of accepted rules differs, ["ME-belief"] and []: these are not shards of one hunt`: func(r *campaign.Result) { r.Program.Accept = nil },
+		`the list of enabled bugs differs, [] and ["x"]: these are not shards of one hunt`:           func(r *hunt.Result) { r.Program.Bugs = []string{"x"} },
+		`the list of accepted rules differs, ["ME-belief"] and []: these are not shards of one hunt`: func(r *hunt.Result) { r.Program.Accept = nil },
 	} {
 		other := base()
 		change(other)
-		_, err := campaign.Merge(base(), other)
-		var unfit *campaign.UnfitError
+		_, err := hunt.Merge(base(), other)
+		var unfit *hunt.UnfitError
 		require.ErrorAs(t, err, &unfit)
 		require.EqualError(t, err, want)
 	}
@@ -177,20 +177,20 @@ func TestMergeRefusesWhatDoesNotFit(t *testing.T) {
 
 // Hunts of scenarios with the same names need not be of one campaign.
 func TestMergeLooksBehindNames(t *testing.T) {
-	begun := func(change func(*campaign.Config)) *campaign.Result {
-		c := campaign.Config{Scenarios: only(servers()), From: 1, To: 10, Strategy: "portfolio", Shard: campaign.Shard{Index: 1, Of: 2}}
+	begun := func(change func(*hunt.Config)) *hunt.Result {
+		c := hunt.Config{Scenarios: only(servers()), From: 1, To: 10, Strategy: "portfolio", Shard: hunt.Shard{Index: 1, Of: 2}}
 		change(&c)
-		return campaign.Begin(c, "v1", "abc")
+		return hunt.Begin(c, "v1", "abc")
 	}
-	second := begun(func(c *campaign.Config) { c.Shard.Index = 2 })
-	mustMerge(t, second, begun(func(*campaign.Config) {}))
-	for want, change := range map[string]func(*campaign.Config){
-		"plans and tiers differs": func(c *campaign.Config) { c.Scenarios[0].Servers = 5 },
-		"seed 5, split by 2":      func(c *campaign.Config) { c.From = 5 },
-		"seed 1, split by 3":      func(c *campaign.Config) { c.Shard.Of = 3 },
-		"the schedule differs":    func(c *campaign.Config) { c.Schedule, _ = guest.ParseSchedule("pct:7") },
+	second := begun(func(c *hunt.Config) { c.Shard.Index = 2 })
+	mustMerge(t, second, begun(func(*hunt.Config) {}))
+	for want, change := range map[string]func(*hunt.Config){
+		"plans and tiers differs": func(c *hunt.Config) { c.Scenarios[0].Servers = 5 },
+		"seed 5, split by 2":      func(c *hunt.Config) { c.From = 5 },
+		"seed 1, split by 3":      func(c *hunt.Config) { c.Shard.Of = 3 },
+		"the schedule differs":    func(c *hunt.Config) { c.Schedule, _ = guest.ParseSchedule("pct:7") },
 	} {
-		_, err := campaign.Merge(second, begun(change))
+		_, err := hunt.Merge(second, begun(change))
 		require.ErrorContains(t, err, want)
 	}
 }
@@ -198,29 +198,29 @@ func TestMergeLooksBehindNames(t *testing.T) {
 // The same run of an exact scenario with two results is no conflict to settle: it is a bug
 // of zoobreak's. With guests it is ordinary, and the worse result stays.
 func TestMergeFindsThatARunDidNotRepeat(t *testing.T) {
-	of := func(x campaign.Run, told ...campaign.Told) *campaign.Result {
-		return &campaign.Result{Program: program, Runs: []campaign.Run{x}, Findings: told}
+	of := func(x hunt.Run, told ...hunt.Told) *hunt.Result {
+		return &hunt.Result{Program: program, Runs: []hunt.Run{x}, Findings: told}
 	}
-	var mismatch *campaign.MismatchError
+	var mismatch *hunt.MismatchError
 	again := runOf("servers", 3, 1)
-	_, err := campaign.Merge(of(runOf("servers", 3, 0)), of(again))
+	_, err := hunt.Merge(of(runOf("servers", 3, 0)), of(again))
 	require.ErrorAs(t, err, &mismatch)
 	require.EqualError(t, err, "servers, seed 3: a deterministic scenario ran differently: digest 3 0 after 30 events, and 3 1 after 30; see: zoobreak doctor servers --seeds 3..3")
 
 	again = runOf("servers", 3, 0)
 	again.Verdict = outcome.Pass
-	_, err = campaign.Merge(of(runOf("servers", 3, 0)), of(again))
+	_, err = hunt.Merge(of(runOf("servers", 3, 0)), of(again))
 	require.ErrorContains(t, err, "the digest is the same, but the verdicts are fail, and pass")
 
 	again = runOf("servers", 3, 0)
 	again.Ops++
-	_, err = campaign.Merge(of(runOf("servers", 3, 0)), of(again))
+	_, err = hunt.Merge(of(runOf("servers", 3, 0)), of(again))
 	require.ErrorContains(t, err, "the digest is the same, but the counts differ")
 
 	x := runOf("servers", 3, 0)
 	shrunk, other := toldOf(x, x.Seen[0], 2), toldOf(x, x.Seen[0], 2)
 	other.Digest = "e"
-	_, err = campaign.Merge(of(x, shrunk), of(x, other))
+	_, err = hunt.Merge(of(x, shrunk), of(x, other))
 	require.ErrorAs(t, err, &mismatch)
 	require.ErrorContains(t, err, `"s1" was shrunk to different plans`)
 
@@ -231,7 +231,7 @@ func TestMergeFindsThatARunDidNotRepeat(t *testing.T) {
 // A file that is no result, or only the beginning of one, says so, and where.
 func TestBadResultFiles(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "r.json")
-	r := &campaign.Result{Program: program, Ranges: []campaign.Range{{From: 3, To: 3}}, Runs: []campaign.Run{runOf("servers", 3, 0)}}
+	r := &hunt.Result{Program: program, Ranges: []hunt.Range{{From: 3, To: 3}}, Runs: []hunt.Run{runOf("servers", 3, 0)}}
 	require.NoError(t, r.Save(file))
 	good, err := os.ReadFile(file)
 	require.NoError(t, err)
@@ -245,9 +245,9 @@ func TestBadResultFiles(t *testing.T) {
 		"seed 3 of scenario servers occurs twice":                       string(good) + run,
 	} {
 		require.NoError(t, os.WriteFile(file, []byte(content), 0o666))
-		_, err := campaign.LoadResult(file)
+		_, err := hunt.LoadResult(file)
 		require.EqualError(t, err, file+": "+want)
 	}
-	_, err = campaign.LoadResult(filepath.Join(t.TempDir(), "none"))
+	_, err = hunt.LoadResult(filepath.Join(t.TempDir(), "none"))
 	require.ErrorIs(t, err, os.ErrNotExist)
 }

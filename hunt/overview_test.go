@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"os"
@@ -18,10 +18,10 @@ import (
 )
 
 // twelve is the report of twelve runs, of which guided asks for every second one. Change makes them differ.
-func twelve(accept []string, change func(*campaign.Run)) *reports.Campaign {
-	r := &campaign.Result{Program: campaign.Program{Scenarios: []string{"servers"}, Accept: accept}, Ranges: []campaign.Range{{From: 1, To: 13}}}
+func twelve(accept []string, change func(*hunt.Run)) *reports.Campaign {
+	r := &hunt.Result{Program: hunt.Program{Scenarios: []string{"servers"}, Accept: accept}, Ranges: []hunt.Range{{From: 1, To: 13}}}
 	for n := uint64(1); n <= 12; n++ {
-		x := campaign.Run{
+		x := hunt.Run{
 			Scenario: "servers", Seed: scenarios.Seed{Root: n}, Verdict: outcome.Pass, Hardest: card.Pause, WallNS: int64(n), By: []string{"guided", ""}[n%2],
 			Examined: map[string]int{"durability": 1}, Marks: map[string]int{"odd": int(n % 2)}, States: []uint64{min(n, 3)},
 			Strikes: []coverage.Strike{{Kind: "kill", Phase: coverage.Establishing}}, Cost: worker.Cost{Records: 100 << (n % 2), Checks: 5, Second: 7},
@@ -36,10 +36,10 @@ func twelve(accept []string, change func(*campaign.Run)) *reports.Campaign {
 
 const durable = "acked-write-durable"
 
-func sometimesLost(x *campaign.Run) {
+func sometimesLost(x *hunt.Run) {
 	if n := x.Seed.Root; n == 4 || n == 7 || n == 10 {
-		lost := campaign.Sight{Signature: durable + ": lost", Checker: "durability", Rule: durable}
-		x.Verdict, x.Seen = outcome.Fail, []campaign.Sight{lost, lost}
+		lost := hunt.Sight{Signature: durable + ": lost", Checker: "durability", Rule: durable}
+		x.Verdict, x.Seen = outcome.Fail, []hunt.Sight{lost, lost}
 	}
 }
 
@@ -60,8 +60,8 @@ func TestOverviewCounts(t *testing.T) {
 
 func TestOverviewPassesOnlyWhatWasThreatened(t *testing.T) {
 	for want, c := range map[reports.Standing]*reports.Campaign{
-		reports.NeverThreatened: twelve(nil, func(*campaign.Run) {}),
-		reports.Passed:          twelve(nil, func(x *campaign.Run) { x.Threats = map[string]int{card.Threat(durable): 1} }),
+		reports.NeverThreatened: twelve(nil, func(*hunt.Run) {}),
+		reports.Passed:          twelve(nil, func(x *hunt.Run) { x.Threats = map[string]int{card.Threat(durable): 1} }),
 		reports.Failed:          twelve(nil, sometimesLost),
 		reports.Accepted:        twelve([]string{durable}, sometimesLost),
 	} {
@@ -73,12 +73,12 @@ func TestOverviewPassesOnlyWhatWasThreatened(t *testing.T) {
 
 func TestOverviewReadsBack(t *testing.T) {
 	dir, c := t.TempDir(), twelve(nil, sometimesLost)
-	require.NoError(t, campaign.SaveOverview(dir, c))
-	back, err := campaign.OpenOverview(dir)
+	require.NoError(t, hunt.SaveOverview(dir, c))
+	back, err := hunt.OpenOverview(dir)
 	require.NoError(t, err)
-	require.Equal(t, campaign.Encode(c), campaign.Encode(back))
+	require.Equal(t, hunt.Encode(c), hunt.Encode(back))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, reports.CampaignFile), []byte(`{"version": 2}`), 0o666))
-	_, err = campaign.OpenOverview(dir)
+	_, err = hunt.OpenOverview(dir)
 	require.ErrorContains(t, err, "version is 2; this zoobreak reads 1")
 }
 
@@ -90,8 +90,8 @@ func TestSavingAnotherRunDropsTheAnalysis(t *testing.T) {
 		return names(t, dir)
 	}
 	bare := saved()
-	require.NoError(t, campaign.SaveAnalysis(filepath.Join(out, f.Name()), &reports.Analysis{Order: &reports.Order{}}))
-	require.Subset(t, saved(), []string{campaign.AnalysisFile, reports.OrderPage}, "it is the same run")
+	require.NoError(t, hunt.SaveAnalysis(filepath.Join(out, f.Name()), &reports.Analysis{Order: &reports.Order{}}))
+	require.Subset(t, saved(), []string{hunt.AnalysisFile, reports.OrderPage}, "it is the same run")
 	f.Outcome.Digest = "another"
 	require.Equal(t, bare, saved())
 }

@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"bytes"
@@ -14,12 +14,12 @@ import (
 
 func TestALargeFileIsReadOnlyIfItBeginsAsAPlan(t *testing.T) {
 	plan := library.All()[0].Draw(1)
-	repro := (&campaign.Repro{Version: campaign.ReproVersion, Rule: "a", Plan: plan}).JSON()
+	repro := (&hunt.Repro{Version: hunt.ReproVersion, Rule: "a", Plan: plan}).JSON()
 	file := filepath.Join(t.TempDir(), "large.json")
 	load := func(text []byte, size int64) error {
 		require.NoError(t, os.WriteFile(file, text, 0o666))
 		require.NoError(t, os.Truncate(file, size))
-		_, err := campaign.LoadRepro(file)
+		_, err := hunt.LoadRepro(file)
 		return err
 	}
 	require.ErrorContains(t, load(repro, 3<<30), "large.json: it has more than 1024 MiB, and is not a plan")
@@ -31,9 +31,9 @@ func TestALargeFileIsReadOnlyIfItBeginsAsAPlan(t *testing.T) {
 
 func TestAPastedPlan(t *testing.T) {
 	plan := library.All()[0].Draw(1)
-	line, _ := (&campaign.Repro{Version: campaign.ReproVersion, Plan: plan}).Line()
+	line, _ := (&hunt.Repro{Version: hunt.ReproVersion, Plan: plan}).Line()
 	for _, text := range []string{line, string(bytes.ReplaceAll(plan.JSON(), []byte("  "), []byte("\u00a0 ")))} {
-		r, err := campaign.ParseRepro([]byte("```json\n" + text + "\n```\n"))
+		r, err := hunt.ParseRepro([]byte("```json\n" + text + "\n```\n"))
 		require.NoError(t, err)
 		require.Equal(t, plan.JSON(), r.Plan.JSON())
 	}

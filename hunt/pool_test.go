@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"context"
@@ -18,7 +18,7 @@ import (
 
 func TestAPlanWithoutGuestsNeedsNoPool(t *testing.T) {
 	s := scenarios.Servers()
-	p, err := campaign.PlanOf(nil, s, scenarios.Seed{Root: 1})
+	p, err := hunt.PlanOf(nil, s, scenarios.Seed{Root: 1})
 	require.NoError(t, err)
 	require.Equal(t, s.Draw(1).JSON(), p.JSON())
 }
@@ -26,7 +26,7 @@ func TestAPlanWithoutGuestsNeedsNoPool(t *testing.T) {
 func TestRecursReturnsTheErrorOfItsContext(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	_, runs, err := (&campaign.Repro{Plan: scenarios.Servers().Draw(1)}).Recurs(ctx, newPool(t, 1))
+	_, runs, err := (&hunt.Repro{Plan: scenarios.Servers().Draw(1)}).Recurs(ctx, newPool(t, 1))
 	require.Equal(t, context.Canceled, err)
 	require.Zero(t, runs)
 }
@@ -48,7 +48,7 @@ func TestACanceledSearchOfRealProcessesIsNoError(t *testing.T) {
 	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	require.NoError(t, campaign.Search(ctx, cancelingRunner{cancel}, strategy, nil, func(search.Try, worker.Answer) bool {
+	require.NoError(t, hunt.Search(ctx, cancelingRunner{cancel}, strategy, nil, func(search.Try, worker.Answer) bool {
 		t.Error("the interrupt may have reached the processes of that run")
 		return true
 	}))

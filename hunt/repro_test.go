@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"encoding/json"
@@ -20,11 +20,11 @@ import (
 // changed: people have others like it.
 const compat = "../testdata/compat"
 
-func sample() *campaign.Repro {
+func sample() *hunt.Repro {
 	p := scenarios.Servers().Draw(7)
 	p.Scenario, p.Faults, p.Ops = "TestLock", p.Faults[:1], p.Ops[:2]
-	return &campaign.Repro{
-		Version: campaign.ReproVersion, Package: "example.org/mylock", Rule: "ME-belief", Class: outcome.Limitation, Signature: "ME-belief: overlap after session loss",
+	return &hunt.Repro{
+		Version: hunt.ReproVersion, Package: "example.org/mylock", Rule: "ME-belief", Class: outcome.Limitation, Signature: "ME-belief: overlap after session loss",
 		Digest: "00ff", Tier: "A", Fired: []string{p.Faults[0].String()}, Go: "go1.26", Zoobreak: "v1.0.0", Plan: p,
 	}
 }
@@ -44,7 +44,7 @@ func TestEveryOldFormStaysReadable(t *testing.T) {
 			require.NoError(t, err)
 			from = string(b)
 		}
-		r, err := campaign.LoadRepro(from)
+		r, err := hunt.LoadRepro(from)
 		require.NoError(t, err, name)
 		require.Equal(t, "TestLock", r.Plan.Scenario)
 		require.Len(t, r.Plan.Faults, 1, name)
@@ -60,7 +60,7 @@ func TestALineIsThePlan(t *testing.T) {
 		r := sample()
 		r.Plan = scenarios.Servers().Draw(rapid.Uint64Range(1, 1000).Draw(t, "seed"))
 		line, _ := r.Line()
-		back, err := campaign.LoadRepro(line)
+		back, err := hunt.LoadRepro(line)
 		if err != nil || string(back.Plan.JSON()) != string(r.Plan.JSON()) || back.Signature != r.Signature || back.Package != r.Package {
 			t.Fatalf("%v: %v", line, err)
 		}
@@ -74,7 +74,7 @@ func TestShrunkPlansFitIntoALine(t *testing.T) {
 	require.Greater(t, len(files), 50)
 	var long []string
 	for _, file := range files {
-		r, err := campaign.LoadRepro(file)
+		r, err := hunt.LoadRepro(file)
 		require.NoError(t, err, file)
 		if _, tooLong := r.Line(); tooLong {
 			long = append(long, file)
@@ -89,13 +89,13 @@ func TestWhatIsWrongWithALine(t *testing.T) {
 	swapped := []byte(line)
 	swapped[20], swapped[21] = swapped[21]^1, swapped[20]^1
 	for text, says := range map[string]string{
-		line[:len(line)/2/4*4]:      "truncated",
-		line + "!":                  "this is not a complete zb1: line",
-		string(swapped):             "the line is corrupt",
-		campaign.LinePrefix:         "truncated",
-		campaign.LinePrefix + "eJw": "",
+		line[:len(line)/2/4*4]:  "truncated",
+		line + "!":              "this is not a complete zb1: line",
+		string(swapped):         "the line is corrupt",
+		hunt.LinePrefix:         "truncated",
+		hunt.LinePrefix + "eJw": "",
 	} {
-		_, err := campaign.LoadRepro(text)
+		_, err := hunt.LoadRepro(text)
 		require.ErrorContains(t, err, says, text)
 	}
 }
@@ -112,12 +112,12 @@ func TestWhatIsWrongWithARepro(t *testing.T) {
 		"host":    {`"client": 1`, `"client": 9`, "line 35: ops[0]: client is 9; the plan has clients 1 to 3"},
 	} {
 		require.Contains(t, good, c.old, name)
-		_, err := campaign.ParseRepro([]byte(strings.Replace(good, c.old, c.new, 1)))
+		_, err := hunt.ParseRepro([]byte(strings.Replace(good, c.old, c.new, 1)))
 		require.ErrorContains(t, err, c.says, name)
 	}
-	_, err := campaign.ParseRepro([]byte(`{"repro": 1}`))
+	_, err := hunt.ParseRepro([]byte(`{"repro": 1}`))
 	require.EqualError(t, err, "there is no plan in it")
-	_, err = campaign.ParseRepro([]byte(`{`))
+	_, err = hunt.ParseRepro([]byte(`{`))
 	require.Error(t, err)
 }
 
@@ -128,7 +128,7 @@ func TestWhereAPlanIsRefused(t *testing.T) {
 	for _, text := range [][]byte{r.JSON(), r.Plan.JSON()} {
 		require.NoError(t, os.WriteFile(file, text, 0o666))
 		before, _, _ := strings.Cut(string(text), "typo")
-		require.EqualError(t, campaign.Refused(filepath.Dir(file), scenarios.Servers().Admit(r.Plan)),
+		require.EqualError(t, hunt.Refused(filepath.Dir(file), scenarios.Servers().Admit(r.Plan)),
 			fmt.Sprintf(`%s: line %d: bugs[1]: scenario servers has no bug "typo"; see: zoobreak list bugs`, file, 1+strings.Count(before, "\n")))
 	}
 }
@@ -136,7 +136,7 @@ func TestWhereAPlanIsRefused(t *testing.T) {
 // What has become of a plan follows from a run of it.
 func TestStatesOfASavedPlan(t *testing.T) {
 	clause := "at 1s kill server 1"
-	r := &campaign.Repro{Signature: "X: y", Fired: []string{clause}}
+	r := &hunt.Repro{Signature: "X: y", Fired: []string{clause}}
 	run := func(v outcome.Verdict, fired int, rules ...string) *outcome.Outcome {
 		o := &outcome.Outcome{Verdict: v, Faults: []outcome.FaultCount{{Clause: clause, Armed: 1, Fired: fired}}}
 		for _, rule := range rules {
@@ -144,35 +144,35 @@ func TestStatesOfASavedPlan(t *testing.T) {
 		}
 		return o
 	}
-	require.Equal(t, campaign.Fails, r.State(run(outcome.Fail, 1, "X"), nil))
-	require.Equal(t, campaign.Fails, r.State(run(outcome.Fail, 0, "Z"), nil), "something else is wrong now")
-	require.Equal(t, campaign.Fixed, r.State(run(outcome.Pass, 1), nil))
-	require.Equal(t, campaign.Fixed, r.State(run(outcome.Fail, 1, "X"), []string{"X"}), "it is accepted")
-	require.Equal(t, campaign.Drifted, r.State(run(outcome.Pass, 0), nil))
+	require.Equal(t, hunt.Fails, r.State(run(outcome.Fail, 1, "X"), nil))
+	require.Equal(t, hunt.Fails, r.State(run(outcome.Fail, 0, "Z"), nil), "something else is wrong now")
+	require.Equal(t, hunt.Fixed, r.State(run(outcome.Pass, 1), nil))
+	require.Equal(t, hunt.Fixed, r.State(run(outcome.Fail, 1, "X"), []string{"X"}), "it is accepted")
+	require.Equal(t, hunt.Drifted, r.State(run(outcome.Pass, 0), nil))
 	require.Equal(t, []string{clause}, r.Missing(run(outcome.Pass, 0)))
-	require.Equal(t, campaign.Fixed, r.State(run(outcome.Vacuous, 1), nil))
-	require.Equal(t, campaign.Drifted, r.State(run(outcome.Vacuous, 0), nil))
-	require.Equal(t, campaign.Drifted, r.State(run(outcome.Unknown, 1), nil))
-	old := &campaign.Repro{}
-	require.Equal(t, campaign.Fixed, old.State(run(outcome.Pass, 1), nil))
-	require.Equal(t, campaign.Drifted, old.State(run(outcome.Pass, 0), nil), "a plan alone has no fault that is superfluous")
+	require.Equal(t, hunt.Fixed, r.State(run(outcome.Vacuous, 1), nil))
+	require.Equal(t, hunt.Drifted, r.State(run(outcome.Vacuous, 0), nil))
+	require.Equal(t, hunt.Drifted, r.State(run(outcome.Unknown, 1), nil))
+	old := &hunt.Repro{}
+	require.Equal(t, hunt.Fixed, old.State(run(outcome.Pass, 1), nil))
+	require.Equal(t, hunt.Drifted, old.State(run(outcome.Pass, 0), nil), "a plan alone has no fault that is superfluous")
 }
 
 func TestWhatTestsSayOfTheirPlans(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "said")
-	none, err := campaign.ReadKept(file)
+	none, err := hunt.ReadKept(file)
 	require.NoError(t, err)
 	require.Empty(t, none)
-	one := campaign.Kept{File: "a.json", Test: "TestA", State: campaign.Fixed, Says: "x"}
-	two := campaign.Kept{File: "b.json", Test: "TestB", State: campaign.Drifted, Refreshed: true}
-	require.NoError(t, campaign.AppendKept(file, one))
-	require.NoError(t, campaign.AppendKept(file, two))
-	all, err := campaign.ReadKept(file)
+	one := hunt.Kept{File: "a.json", Test: "TestA", State: hunt.Fixed, Says: "x"}
+	two := hunt.Kept{File: "b.json", Test: "TestB", State: hunt.Drifted, Refreshed: true}
+	require.NoError(t, hunt.AppendKept(file, one))
+	require.NoError(t, hunt.AppendKept(file, two))
+	all, err := hunt.ReadKept(file)
 	require.NoError(t, err)
-	require.Equal(t, []campaign.Kept{one, two}, all)
+	require.Equal(t, []hunt.Kept{one, two}, all)
 	b, err := json.Marshal(one)
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(file, b, 0o666))
-	_, err = campaign.ReadKept(file)
+	_, err = hunt.ReadKept(file)
 	require.Error(t, err, "half a line")
 }

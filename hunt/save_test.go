@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"encoding/json"
@@ -15,13 +15,13 @@ import (
 )
 
 // aFinding is one as Hunt returns it, made by hand.
-func aFinding() *campaign.Found {
+func aFinding() *hunt.Found {
 	s := scenarios.Servers()
 	original := s.Draw(3)
 	plan := *original
 	plan.Faults = plan.Faults[:1]
 	f := outcome.Finding{Checker: "durability", Rule: "Acked-Write", Class: outcome.Bug, Signature: "acked-write: <lost>", Message: "a & b"}
-	return &campaign.Found{
+	return &hunt.Found{
 		Scenario: s, Finding: f, Original: original, Plan: &plan, Reproduced: 2, Of: 3, Mismatches: 1, Runs: 7,
 		Outcome: &outcome.Outcome{Scenario: "servers", Seed: "3", Exact: true, Digest: "00000000deadbeef", Checks: []outcome.Check{{Name: "durability", Findings: []outcome.Finding{f}}}},
 	}
@@ -50,10 +50,10 @@ func TestSaveKeepsEverything(t *testing.T) {
 	f := aFinding()
 	dir, err := f.Save(out)
 	require.NoError(t, err)
-	report, err := campaign.Open(dir)
+	report, err := hunt.Open(dir)
 	require.NoError(t, err)
 	report.Command = "zoobreak replay here"
-	require.NoError(t, campaign.Render(dir, report))
+	require.NoError(t, hunt.Render(dir, report))
 	require.Equal(t, filepath.Join(out, "servers-acked-write-"+f.ID()), dir)
 	require.Equal(t, "*\n", read(t, out, ".gitignore"))
 	require.Equal(t, []string{"finding.json", "original.json", "outcome.json", "plan.json", "report.html", "report.md", "report.txt"}, names(t, dir))
@@ -73,7 +73,7 @@ func TestSavingAgainReplacesTheFiles(t *testing.T) {
 		f.Outcome.Digest = digest
 		dir, err := f.Save(out)
 		require.NoError(t, err)
-		_, record, err := campaign.LoadPlan(dir)
+		_, record, err := hunt.LoadPlan(dir)
 		require.NoError(t, err)
 		require.Equal(t, digest, record.Digest)
 	}
@@ -84,13 +84,13 @@ func TestSavingAgainReplacesTheFiles(t *testing.T) {
 func TestWriteFileReplacesWhole(t *testing.T) {
 	dir := t.TempDir()
 	name := filepath.Join(dir, "plan.json")
-	require.NoError(t, campaign.WriteFile(name, []byte("old")))
+	require.NoError(t, hunt.WriteFile(name, []byte("old")))
 	tmp := ownfiles.TempName(name)
 	require.NoError(t, os.Mkdir(tmp, 0o777)) // in the way
-	require.Error(t, campaign.WriteFile(name, []byte("new")))
+	require.Error(t, hunt.WriteFile(name, []byte("new")))
 	require.Equal(t, "old", read(t, name))
 	require.NoError(t, os.Remove(tmp))
-	require.NoError(t, campaign.WriteFile(name, []byte("new")))
+	require.NoError(t, hunt.WriteFile(name, []byte("new")))
 	require.Equal(t, "new", read(t, name))
 	require.Equal(t, []string{"plan.json"}, names(t, dir))
 }
@@ -108,13 +108,13 @@ func TestLoadPlanFindsTheRecordBesideThePlan(t *testing.T) {
 	dir, err := f.Save(t.TempDir())
 	require.NoError(t, err)
 	for _, path := range []string{dir, filepath.Join(dir, "plan.json")} {
-		p, record, err := campaign.LoadPlan(path)
+		p, record, err := hunt.LoadPlan(path)
 		require.NoError(t, err)
 		require.Equal(t, f.Plan, p)
 		want := f.Record()
 		require.Equal(t, &want, record)
 	}
-	p, record, err := campaign.LoadPlan(filepath.Join(dir, "original.json"))
+	p, record, err := hunt.LoadPlan(filepath.Join(dir, "original.json"))
 	require.NoError(t, err)
 	require.Equal(t, f.Original, p)
 	require.Nil(t, record, "the finding is of the shrunk plan")
@@ -123,22 +123,22 @@ func TestLoadPlanFindsTheRecordBesideThePlan(t *testing.T) {
 func TestLoadPlanSaysWhatIsWrong(t *testing.T) {
 	dir := t.TempDir()
 	plan := filepath.Join(dir, "plan.json")
-	_, _, err := campaign.LoadPlan(dir)
+	_, _, err := hunt.LoadPlan(dir)
 	require.ErrorIs(t, err, os.ErrNotExist)
 	require.ErrorContains(t, err, plan)
 	require.NoError(t, os.WriteFile(plan, []byte("{\n \"version\": 1,\n \"sead\": 2\n}"), 0o666))
-	_, _, err = campaign.LoadPlan(dir)
+	_, _, err = hunt.LoadPlan(dir)
 	require.ErrorContains(t, err, plan+": line 3, sead: there is no such field; there are version, scenario, service, guest_servers, seed, ")
 	require.NoError(t, os.WriteFile(plan, aFinding().Plan.JSON(), 0o666))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "finding.json"), []byte("{"), 0o666))
-	_, _, err = campaign.LoadPlan(dir)
+	_, _, err = hunt.LoadPlan(dir)
 	require.EqualError(t, err, filepath.Join(dir, "finding.json")+": line 1: unexpected end of JSON input")
 }
 
 // The record's JSON is what other programs read; its fields stay.
 func TestTheRecordHasItsFields(t *testing.T) {
 	var fields map[string]any
-	require.NoError(t, json.Unmarshal(campaign.Encode(aFinding().Record()), &fields))
+	require.NoError(t, json.Unmarshal(hunt.Encode(aFinding().Record()), &fields))
 	for _, name := range []string{"version", "scenario", "finding", "digest", "plan_sum", "exact", "tier", "reproduced", "of", "mismatches", "shrunk_from", "shrunk_to", "shrink_runs", "engine", "go", "zoobreak", "notes"} {
 		require.Contains(t, fields, name)
 	}

@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"cmp"
@@ -32,8 +32,8 @@ type historyLine struct {
 // The published schemas are those of the types that are written. Tests of cmd/zoobreak hold real files to them.
 func TestFormatsHaveSchemas(t *testing.T) {
 	for file, value := range map[string]any{
-		campaign.FindingFile: campaign.Record{}, campaign.PlanFile: scenarios.Plan{}, campaign.OutcomeFile: outcome.Outcome{},
-		campaign.HistoryFile: historyLine{}, campaign.TraceFile: campaign.TraceEvent{}, campaign.AnalysisFile: reports.Analysis{},
+		hunt.FindingFile: hunt.Record{}, hunt.PlanFile: scenarios.Plan{}, hunt.OutcomeFile: outcome.Outcome{},
+		hunt.HistoryFile: historyLine{}, hunt.TraceFile: hunt.TraceEvent{}, hunt.AnalysisFile: reports.Analysis{},
 		reports.CampaignFile: reports.Campaign{}, reports.ProgressFile: reports.Progress{},
 	} {
 		name, kind, _ := strings.Cut(file, ".")
@@ -44,14 +44,14 @@ func TestFormatsHaveSchemas(t *testing.T) {
 		if kind == "jsonl" {
 			s["title"] = "A line of zoobreak's " + file
 		}
-		if file == campaign.HistoryFile {
+		if file == hunt.HistoryFile {
 			s["minProperties"], s["maxProperties"] = 1, 1
 		}
 		published := filepath.Join("..", "docs", "schemas", name+".schema.json")
 		if *rewriteFormats {
-			require.NoError(t, os.WriteFile(published, campaign.Encode(s), 0o644))
+			require.NoError(t, os.WriteFile(published, hunt.Encode(s), 0o644))
 		}
-		require.Equal(t, read(t, published), string(campaign.Encode(s)), "after an intended change: go test ./hunt -run Formats -rewrite")
+		require.Equal(t, read(t, published), string(hunt.Encode(s)), "after an intended change: go test ./hunt -run Formats -rewrite")
 	}
 }
 

@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"context"
@@ -21,7 +21,7 @@ func TestASearchIsTheSameOnAnyNumberOfWorkers(t *testing.T) {
 		strategy, err := search.New(search.Portfolio, only(servers()), 1)
 		require.NoError(t, err)
 		crashes := 0
-		err = campaign.Search(context.Background(), newPool(t, workers), strategy, nil, func(x search.Try, a worker.Answer) bool {
+		err = hunt.Search(context.Background(), newPool(t, workers), strategy, nil, func(x search.Try, a worker.Answer) bool {
 			all = append(all, x.By+" "+a.Outcome.Digest)
 			require.NotEmpty(t, a.States)
 			require.Positive(t, a.CPU)
@@ -43,7 +43,7 @@ func TestASearchKeepsTheBugsOfItsScenario(t *testing.T) {
 	s.Fix = func(p *scenarios.Plan) { p.Bugs = []string{"ack-before-sync"} }
 	strategy, err := search.New(search.Guided, only(s), 1)
 	require.NoError(t, err)
-	require.NoError(t, campaign.Search(t.Context(), newPool(t, 2), strategy, []string{"syncs-not-woken"}, func(x search.Try, a worker.Answer) bool {
+	require.NoError(t, hunt.Search(t.Context(), newPool(t, 2), strategy, []string{"syncs-not-woken"}, func(x search.Try, a worker.Answer) bool {
 		require.Equal(t, []string{"ack-before-sync", "syncs-not-woken"}, x.Plan.Bugs)
 		require.NotEmpty(t, a.Outcome.Findings())
 		runs++
@@ -60,8 +60,8 @@ func brief() *scenarios.Scenario {
 
 func TestASweepOutlastsItsSeedsOnlyIfAskedTo(t *testing.T) {
 	sweep := func(finish bool) (search.SweepProgress, int) {
-		c := campaign.Config{Scenarios: only(brief()), From: 1, To: 18, Strategy: search.Crashes, FinishSweep: finish, Pool: newPool(t, 2)}
-		summary, found, err := campaign.Hunt(context.Background(), c)
+		c := hunt.Config{Scenarios: only(brief()), From: 1, To: 18, Strategy: search.Crashes, FinishSweep: finish, Pool: newPool(t, 2)}
+		summary, found, err := hunt.Hunt(context.Background(), c)
 		require.NoError(t, err)
 		require.Empty(t, found)
 		return summary.Sweeps[0], summary.Runs

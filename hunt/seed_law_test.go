@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"errors"
@@ -94,20 +94,20 @@ type seedRecord struct {
 }
 
 // huntReporter returns the summary, the findings and the record of each seed.
-func huntReporter(t *testing.T, name string, c campaign.Config) (campaign.Summary, []campaign.Found, map[uint64]seedRecord) {
+func huntReporter(t *testing.T, name string, c hunt.Config) (hunt.Summary, []hunt.Found, map[uint64]seedRecord) {
 	records := map[uint64]seedRecord{}
 	if c.Scenarios == nil {
 		c.Scenarios = []*scenarios.Scenario{reporters[name].scenario(name)}
 	}
 	c.KeepGoing = true
-	c.Listen.Record = func(x campaign.Run) {
+	c.Listen.Record = func(x hunt.Run) {
 		var rules []string
 		for _, f := range x.Seen {
 			rules = append(rules, f.Rule)
 		}
 		records[x.Seed.Root] = seedRecord{x.Verdict, x.FurtherRuns, fmt.Sprint(rules), fmt.Sprint(slices.Sorted(maps.Keys(x.Patterns)))}
 	}
-	summary, found, err := campaign.Hunt(t.Context(), c)
+	summary, found, err := hunt.Hunt(t.Context(), c)
 	require.NoError(t, err)
 	return summary, found, records
 }
@@ -115,24 +115,24 @@ func huntReporter(t *testing.T, name string, c campaign.Config) (campaign.Summar
 func TestASeedHasTheSameRunsAndVerdictWhereverItRuns(t *testing.T) {
 	const name, first, last = "forgetful", 30, 37 // two roots
 	one, two := newPool(t, 1), newPool(t, 2)
-	summary, _, whole := huntReporter(t, name, campaign.Config{From: first, To: last, Pool: two})
+	summary, _, whole := huntReporter(t, name, hunt.Config{From: first, To: last, Pool: two})
 	require.Positive(t, summary.Findings)
 	require.Equal(t, last-first+1, summary.Runs)
 	require.Greater(t, summary.FurtherRuns, summary.Runs/2)
 
 	shards := map[uint64]seedRecord{}
 	for index := range uint64(3) {
-		_, _, records := huntReporter(t, name, campaign.Config{From: first, To: last, Shard: campaign.Shard{Index: index + 1, Of: 3}, Pool: one})
+		_, _, records := huntReporter(t, name, hunt.Config{From: first, To: last, Shard: hunt.Shard{Index: index + 1, Of: 3}, Pool: one})
 		maps.Copy(shards, records)
 	}
 	assert.Equal(t, whole, shards, "in shards")
 
 	standIn := &scenarios.Scenario{Name: name, Test: &scenarios.UserTest{}, Guest: func(*guest.Process, []workloads.Op) {}}
-	_, _, records := huntReporter(t, name, campaign.Config{Scenarios: []*scenarios.Scenario{standIn}, From: first, To: last, Pool: one})
+	_, _, records := huntReporter(t, name, hunt.Config{Scenarios: []*scenarios.Scenario{standIn}, From: first, To: last, Pool: one})
 	assert.Equal(t, whole, records, "if only the worker knows the test")
 
 	for seed, want := range whole {
-		c := &campaign.Config{Pool: one, KeepGoing: true}
+		c := &hunt.Config{Pool: one, KeepGoing: true}
 		run, err := c.RunSeed(reporters[name].scenario(name), worker.Request{Scenario: name, Seed: scenarios.Seed{Root: seed}})
 		require.NoError(t, err)
 		assert.Equal(t, want.verdict, run.Outcome.Verdict, "seed %d alone", seed)
@@ -140,7 +140,7 @@ func TestASeedHasTheSameRunsAndVerdictWhereverItRuns(t *testing.T) {
 	}
 }
 
-func patternsOf(found []campaign.Found) (all []string) {
+func patternsOf(found []hunt.Found) (all []string) {
 	for _, f := range found {
 		for _, c := range f.Original.Faults {
 			all = append(all, c.Pattern)
@@ -151,8 +151,8 @@ func patternsOf(found []campaign.Found) (all []string) {
 
 func TestLateRunsReachTheEndOfALoad(t *testing.T) {
 	pool := newPool(t, 2)
-	hunt := func(name string, seed uint64) (campaign.Summary, []string) {
-		summary, found, _ := huntReporter(t, name, campaign.Config{From: seed, To: seed, Pool: pool})
+	hunt := func(name string, seed uint64) (hunt.Summary, []string) {
+		summary, found, _ := huntReporter(t, name, hunt.Config{From: seed, To: seed, Pool: pool})
 		return summary, patternsOf(found)
 	}
 	summary, failing := hunt("careful", 6)
@@ -175,7 +175,7 @@ func TestASeedThatHasFailedGetsItsOtherRunsIfTheHuntKeepsGoing(t *testing.T) {
 	const name = "forgetful"
 	pool, runs := newPool(t, 1), map[bool]int{}
 	for _, keepGoing := range []bool{false, true} {
-		c := &campaign.Config{Pool: pool, KeepGoing: keepGoing}
+		c := &hunt.Config{Pool: pool, KeepGoing: keepGoing}
 		run, err := c.RunSeed(reporters[name].scenario(name), worker.Request{Scenario: name, Seed: scenarios.Seed{Root: 6}})
 		require.NoError(t, err)
 		assert.Equal(t, "lost-last-writes", run.Pattern, "the first failure stands for the seed")
@@ -185,7 +185,7 @@ func TestASeedThatHasFailedGetsItsOtherRunsIfTheHuntKeepsGoing(t *testing.T) {
 }
 
 func TestAFindingOfAFurtherRunCountsAsAccepted(t *testing.T) {
-	summary, found, _ := huntReporter(t, "forgetful", campaign.Config{From: 6, To: 6, Accept: []string{"eventually"}, Pool: newPool(t, 1)})
+	summary, found, _ := huntReporter(t, "forgetful", hunt.Config{From: 6, To: 6, Accept: []string{"eventually"}, Pool: newPool(t, 1)})
 	assert.Empty(t, found)
 	assert.Equal(t, map[string]int{"eventually": 1}, summary.Accepted)
 }
@@ -193,7 +193,7 @@ func TestAFindingOfAFurtherRunCountsAsAccepted(t *testing.T) {
 func TestEveryStrategyHasTheFurtherRunsOfItsSeeds(t *testing.T) {
 	pool := newPool(t, 2)
 	for _, strategy := range []string{search.Portfolio, search.Dense, search.Guided} {
-		summary, _, _ := huntReporter(t, "careful", campaign.Config{From: 1, To: 10, Strategy: strategy, Pool: pool})
+		summary, _, _ := huntReporter(t, "careful", hunt.Config{From: 1, To: 10, Strategy: strategy, Pool: pool})
 		assert.Equal(t, 10, summary.Runs, strategy)
 		assert.Subset(t, slices.Collect(maps.Keys(summary.Patterns)), []string{"long-cut", "lost-last-writes", "after-the-load"}, strategy)
 	}
@@ -203,7 +203,7 @@ func TestAPlanAimsOnlyAtClassesThatWereObserved(t *testing.T) {
 	s, pool := reporters["careful"].scenario("careful"), newPool(t, 1)
 	selectors := map[string]bool{}
 	for seed := range uint64(4) {
-		p, err := campaign.PlanOf(pool, s, scenarios.Seed{Root: seed + 1})
+		p, err := hunt.PlanOf(pool, s, scenarios.Seed{Root: seed + 1})
 		require.NoError(t, err)
 		for _, c := range p.Faults {
 			selectors[c.Request] = true

@@ -1,6 +1,6 @@
 //go:build !linux || !(amd64 || arm64)
 
-package campaign
+package hunt
 
 // exchange swaps two directories.
 func exchange(staged, dir string) error { return exchangeInSteps(staged, dir) }

@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"errors"
@@ -15,8 +15,8 @@ import (
 
 func TestAFindingIsReplacedWholeOrNotAtAll(t *testing.T) {
 	out, done := t.TempDir(), func(string) error { return nil }
-	first := campaign.Seen(servers(), servers().Draw(1), &outcome.Outcome{Digest: "1", History: &history.Log{}}, outcome.Finding{Rule: "r", Signature: "r: s"})
-	second := campaign.Seen(servers(), servers().Draw(2), &outcome.Outcome{Digest: "2"}, first.Finding)
+	first := hunt.Seen(servers(), servers().Draw(1), &outcome.Outcome{Digest: "1", History: &history.Log{}}, outcome.Finding{Rule: "r", Signature: "r: s"})
+	second := hunt.Seen(servers(), servers().Draw(2), &outcome.Outcome{Digest: "2"}, first.Finding)
 	dir, err := first.Publish(out, done)
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "notes.txt"), []byte("mine"), 0o666))
@@ -29,7 +29,7 @@ func TestAFindingIsReplacedWholeOrNotAtAll(t *testing.T) {
 	_, err = second.Publish(out, done)
 	require.NoError(t, err)
 	require.True(t, second.SavedIn(out))
-	require.NoFileExists(t, filepath.Join(dir, campaign.HistoryFile), "it is of the first plan")
+	require.NoFileExists(t, filepath.Join(dir, hunt.HistoryFile), "it is of the first plan")
 	require.Equal(t, "mine", read(t, filepath.Join(dir, "notes.txt")))
 	left, _ := filepath.Glob(filepath.Join(out, ".zoobreak-*"))
 	require.Empty(t, left)

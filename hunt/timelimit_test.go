@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"testing"
@@ -12,8 +12,8 @@ import (
 
 func TestAHuntWhoseTimeIsOverAtOnceMakesOneRun(t *testing.T) {
 	for _, strategy := range []string{"", search.Uniform} {
-		c := campaign.Config{Scenarios: only(servers()), From: 1, For: time.Nanosecond, Strategy: strategy, Pool: newPool(t, 2)}
-		summary, _, err := campaign.Hunt(t.Context(), c)
+		c := hunt.Config{Scenarios: only(servers()), From: 1, For: time.Nanosecond, Strategy: strategy, Pool: newPool(t, 2)}
+		summary, _, err := hunt.Hunt(t.Context(), c)
 		require.NoError(t, err)
 		require.Equal(t, 1, summary.Runs, "strategy %q", strategy)
 	}

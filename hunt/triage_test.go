@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"context"
@@ -27,8 +27,8 @@ func TestRunningCandidatesAheadChangesNothing(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
 	p, signature := losingPlan()
-	triage := func(workers int) (f campaign.Found, steps []reports.ShrinkStep) {
-		quick := campaign.Triager{Pool: newPool(t, workers), Runs: 12, Replays: 20, Enough: 3, Quick: true, Progress: func(s reports.ShrinkStep) { steps = append(steps, s) }}
+	triage := func(workers int) (f hunt.Found, steps []reports.ShrinkStep) {
+		quick := hunt.Triager{Pool: newPool(t, workers), Runs: 12, Replays: 20, Enough: 3, Quick: true, Progress: func(s reports.ShrinkStep) { steps = append(steps, s) }}
 		f, err := quick.Triage(t.Context(), servers(), p, signature)
 		require.NoError(t, err)
 		return f, steps
@@ -48,7 +48,7 @@ func TestAnInterruptKeepsTheBestPlanSoFar(t *testing.T) {
 	defer cancel()
 	p, signature := losingPlan()
 	var last reports.ShrinkStep
-	f, err := campaign.Triager{Pool: newPool(t, 2), Runs: 400, Replays: 20, Progress: func(s reports.ShrinkStep) {
+	f, err := hunt.Triager{Pool: newPool(t, 2), Runs: 400, Replays: 20, Progress: func(s reports.ShrinkStep) {
 		if last = s; s.Size != reports.Size(p.Size()) {
 			cancel()
 		}
@@ -64,7 +64,7 @@ func TestACanceledTriageKeepsAReplayThatMissedTheFinding(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	f, err := campaign.Triager{Pool: newPool(t, 1), Runs: 5, Replays: 2}.Triage(ctx, servers(), servers().Draw(1), "no: such finding")
+	f, err := hunt.Triager{Pool: newPool(t, 1), Runs: 5, Replays: 2}.Triage(ctx, servers(), servers().Draw(1), "no: such finding")
 	require.NoError(t, err)
 	require.True(t, f.Unconfirmed())
 	require.NotEmpty(t, f.Told().Digest)
@@ -76,8 +76,8 @@ func TestAFindingIsAnnouncedBeforeTheHuntGoesOn(t *testing.T) {
 	cfg.Shrink, cfg.Confirm = 0, 0
 	var after []int
 	cfg.Listen.Run = func(*outcome.Outcome) { runs++ }
-	cfg.Listen.Seen = func(campaign.Found) { after = append(after, runs) }
-	_, found, err := campaign.Hunt(t.Context(), cfg)
+	cfg.Listen.Seen = func(hunt.Found) { after = append(after, runs) }
+	_, found, err := hunt.Hunt(t.Context(), cfg)
 	require.NoError(t, err)
 	require.Len(t, after, len(found), "once for each signature")
 	require.Equal(t, 5, after[0])
@@ -99,7 +99,7 @@ func crasher() *scenarios.Scenario {
 
 func TestAPanicThatEndsTheWorkerHasAStackAndAHistory(t *testing.T) {
 	t.Parallel()
-	_, found, err := campaign.Hunt(t.Context(), campaign.Config{Scenarios: only(crasher()), From: 1, To: 1, Confirm: 1, Pool: newPool(t, 1)})
+	_, found, err := hunt.Hunt(t.Context(), hunt.Config{Scenarios: only(crasher()), From: 1, To: 1, Confirm: 1, Pool: newPool(t, 1)})
 	require.NoError(t, err)
 	f := found[0]
 	require.Regexp(t, `^crasher: panic in \S+ \(triage_test.go:\d+\)$`, f.Report("").Headline())

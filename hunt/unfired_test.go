@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"encoding/json"
@@ -18,10 +18,10 @@ import (
 )
 
 // summaryOf stores the records of some runs, and adds them up as a merge does.
-func summaryOf(t *testing.T, s *scenarios.Scenario, runs ...*outcome.Outcome) campaign.Summary {
-	var result, merged campaign.Result
+func summaryOf(t *testing.T, s *scenarios.Scenario, runs ...*outcome.Outcome) hunt.Summary {
+	var result, merged hunt.Result
 	for i, out := range runs {
-		result.Add(campaign.RecordOf(s, uint64(i+1), out))
+		result.Add(hunt.RecordOf(s, uint64(i+1), out))
 	}
 	stored, err := json.Marshal(result.Runs)
 	require.NoError(t, err)
@@ -77,6 +77,6 @@ func TestAFindingCountsForThePatternsThatFiredInItsRun(t *testing.T) {
 		"blackout":       {Runs: 3, Fired: 3, Failing: 2, Findings: []string{"SET-lost: x"}},
 		"custom":         {Runs: 2, Fired: 2, Failing: 2, Findings: []string{"SET-lost: x"}},
 		"storm/failover": {Runs: 2},
-	}, s.Overview(campaign.Program{}, nil).Patterns)
+	}, s.Overview(hunt.Program{}, nil).Patterns)
 	assert.Equal(t, []string{"Fault patterns: blackout, storm/failover."}, reports.Finding{Outcome: failed}.Conditions())
 }

@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"path/filepath"
@@ -22,7 +22,7 @@ const huntedSeeds = 4
 type huntedFile struct {
 	name        string
 	expected    []string
-	runs        []campaign.Run
+	runs        []hunt.Run
 	unconfirmed bool
 }
 
@@ -32,11 +32,11 @@ func drawHuntedFile(t *rapid.T, name string) huntedFile {
 	verdicts := rapid.SampledFrom([]outcome.Verdict{outcome.Pass, outcome.Pass, outcome.Pass, outcome.Vacuous, outcome.Unknown, outcome.Fail})
 	examined := rapid.SampledFrom([]int{1, 1, 1, 0}).Draw(t, "examined")
 	for seed := uint64(1); seed <= huntedSeeds; seed++ {
-		x := campaign.Run{Scenario: name, Seed: scenarios.Seed{Root: seed}, Verdict: verdicts.Draw(t, "verdict")}
+		x := hunt.Run{Scenario: name, Seed: scenarios.Seed{Root: seed}, Verdict: verdicts.Draw(t, "verdict")}
 		x.Examined, x.Endings = map[string]int{"data": examined}, outcome.Endings{{Role: "db"}}
 		if x.Verdict == outcome.Fail {
 			r := rule.Draw(t, "rule")
-			x.Seen = []campaign.Sight{{Signature: r + ": somehow", Rule: r}}
+			x.Seen = []hunt.Sight{{Signature: r + ": somehow", Rule: r}}
 		}
 		if rapid.Bool().Draw(t, "warned") {
 			x.Warnings = []history.Warning{{Kind: history.DriverDied, Subject: "TypeError"}}
@@ -47,8 +47,8 @@ func drawHuntedFile(t *rapid.T, name string) huntedFile {
 }
 
 // shardOf returns the result of hunting the files together, with the seeds of one shard.
-func shardOf(index, of uint64, files ...huntedFile) *campaign.Result {
-	r := &campaign.Result{Program: campaign.Program{ExpectedBy: map[string][]string{}}, Ranges: []campaign.Range{{From: 1, To: huntedSeeds}}}
+func shardOf(index, of uint64, files ...huntedFile) *hunt.Result {
+	r := &hunt.Result{Program: hunt.Program{ExpectedBy: map[string][]string{}}, Ranges: []hunt.Range{{From: 1, To: huntedSeeds}}}
 	for _, f := range files {
 		r.Program.Scenarios, r.Program.ExpectedBy[f.name] = append(r.Program.Scenarios, f.name), f.expected
 	}
@@ -58,14 +58,14 @@ func shardOf(index, of uint64, files ...huntedFile) *campaign.Result {
 			r.Add(x)
 			if len(x.Seen) > 0 && f.unconfirmed {
 				finding := outcome.Finding{Signature: x.Seen[0].Signature}
-				r.Findings = append(r.Findings, campaign.Told{Scenario: f.name, Seed: x.Seed, Finding: finding, Of: 2, Mismatches: 2})
+				r.Findings = append(r.Findings, hunt.Told{Scenario: f.name, Seed: x.Seed, Finding: finding, Of: 2, Mismatches: 2})
 			}
 		}
 	}
 	return r
 }
 
-func statusOf(r *campaign.Result) verdict.Status {
+func statusOf(r *hunt.Result) verdict.Status {
 	s := r.Summary()
 	return s.Verdict().Status
 }
@@ -89,18 +89,18 @@ func TestShardsGiveTheVerdictAndTheWarningsOfTheWhole(t *testing.T) {
 }
 
 func TestAMergeKeepsMismatchesAndWarningsOfAHunt(t *testing.T) {
-	file := huntedFile{name: "a", runs: slices.Repeat([]campaign.Run{{Scenario: "a", Verdict: outcome.Pass}}, huntedSeeds)}
+	file := huntedFile{name: "a", runs: slices.Repeat([]hunt.Run{{Scenario: "a", Verdict: outcome.Pass}}, huntedSeeds)}
 	for i := range file.runs {
 		file.runs[i].Seed.Root = uint64(i + 1)
 	}
 	doubtful, confirmed := shardOf(1, 1, file), shardOf(1, 1, file)
 	warning := reports.Warning{Warning: history.Warning{Kind: "of-the-hunt", Message: "it cannot fail"}, Scenario: "a"}
-	doubtful.End(campaign.Summary{Warnings: []reports.Warning{warning}})
-	doubtful.Findings = []campaign.Told{{Scenario: "a", Plan: []byte("{}"), Of: 2, Mismatches: 2}}
-	confirmed.Findings = []campaign.Told{{Scenario: "a", Plan: []byte("{}"), Of: 20, Reproduced: 20}}
+	doubtful.End(hunt.Summary{Warnings: []reports.Warning{warning}})
+	doubtful.Findings = []hunt.Told{{Scenario: "a", Plan: []byte("{}"), Of: 2, Mismatches: 2}}
+	confirmed.Findings = []hunt.Told{{Scenario: "a", Plan: []byte("{}"), Of: 20, Reproduced: 20}}
 	saved := filepath.Join(t.TempDir(), "result.json")
 	require.NoError(t, doubtful.Save(saved))
-	doubtful, err := campaign.LoadResult(saved)
+	doubtful, err := hunt.LoadResult(saved)
 	require.NoError(t, err)
 	merged := mustMerge(t, confirmed, doubtful)
 	require.Equal(t, verdict.Invalid, statusOf(merged))
@@ -108,9 +108,9 @@ func TestAMergeKeepsMismatchesAndWarningsOfAHunt(t *testing.T) {
 }
 
 func TestAResultOfAnEarlierReleaseKeepsItsVerdict(t *testing.T) {
-	r := &campaign.Result{Program: campaign.Program{Scenarios: []string{"a", "b"}, Expects: []string{"lost"}}}
-	r.Add(campaign.Run{Scenario: "a", Verdict: outcome.Pass})
+	r := &hunt.Result{Program: hunt.Program{Scenarios: []string{"a", "b"}, Expects: []string{"lost"}}}
+	r.Add(hunt.Run{Scenario: "a", Verdict: outcome.Pass})
 	require.Equal(t, verdict.Fail, statusOf(r))
-	r.Add(campaign.Run{Scenario: "b", Verdict: outcome.Fail, Seen: []campaign.Sight{{Signature: "lost: all", Rule: "lost"}}})
+	r.Add(hunt.Run{Scenario: "b", Verdict: outcome.Fail, Seen: []hunt.Sight{{Signature: "lost: all", Rule: "lost"}}})
 	require.Equal(t, verdict.Pass, statusOf(r))
 }

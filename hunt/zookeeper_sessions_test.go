@@ -1,4 +1,4 @@
-package campaign_test
+package hunt_test
 
 import (
 	"fmt"
@@ -46,7 +46,7 @@ func expectsExpiry(limit time.Duration) *scenarios.Scenario {
 func TestAReportSaysIfItsFindingNeedsALongSession(t *testing.T) {
 	for limit, needs := range map[time.Duration]bool{15 * time.Second: true, 5 * time.Second: false} {
 		s := expectsExpiry(limit)
-		f, err := campaign.Triage(newPool(t, 1), s, s.Draw(1), "within: gone", 0, 1)
+		f, err := hunt.Triage(newPool(t, 1), s, s.Draw(1), "within: gone", 0, 1)
 		require.NoError(t, err)
 		require.Equal(t, 1, f.Reproduced)
 		require.Equal(t, needs, strings.Contains(strings.Join(f.Notes, " "), "this plan does not show the finding, but another may"), limit)

@@ -74,7 +74,7 @@ func (d drawer) cluster() (*scenarios.Scenario, string, error) {
 }
 
 func (d drawer) applyOptions(t *testing.T, s *scenarios.Scenario) {
-	h := &hunt{t: t, scenario: s}
+	h := &goTest{t: t, scenario: s}
 	for _, o := range []Option{Without(fault.Kill, fault.Cut, fault.Isolate), Without(fault.Expire), Kinds(fault.SlowLink, fault.Reset), FailOnKnownDefects()} {
 		if d.sometimes() {
 			o(h)

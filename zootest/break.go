@@ -14,7 +14,7 @@ import (
 
 // stopBefore runs a plan in this very process, up to an event, and stops there: in the debugger that this process has, or else
 // with the stack of everybody who is in the simulated world. Virtual time stands still for as long as somebody looks.
-func (h *hunt) stopBefore(event string) {
+func (h *goTest) stopBefore(event string) {
 	h.t.Helper()
 	n, err := strconv.ParseUint(event, 10, 64)
 	refuse(h.t, "break", err)
@@ -39,14 +39,14 @@ func (h *hunt) stopBefore(event string) {
 }
 
 // planToLookAt is the one that is given, or that of the seed that is.
-func (h *hunt) planToLookAt() *scenarios.Plan {
+func (h *goTest) planToLookAt() *scenarios.Plan {
 	h.t.Helper()
 	if x := inlineFor(h.t.Name()); x != nil {
 		refuse(h.t, "break", h.scenario.Admit(x.repro.Plan))
 		return x.repro.Plan
 	}
 	if *planFlag != "" {
-		r, err := campaign.LoadRepro(givenPlan())
+		r, err := hunt.LoadRepro(givenPlan())
 		if err == nil {
 			err = h.scenario.Admit(r.Plan)
 		}

@@ -14,7 +14,7 @@ import (
 )
 
 // logInputs makes the workers' files and variables count for go test's cache.
-func (h *hunt) logInputs(command func() *exec.Cmd) func() *exec.Cmd {
+func (h *goTest) logInputs(command func() *exec.Cmd) func() *exec.Cmd {
 	check := func(err error) {
 		if err != nil {
 			h.warn(regression.Warning(warnings.ToolchainLimit, "cache", "cannot keep this result out of go test's cache, so pass -count=1: %v", err))
@@ -43,6 +43,6 @@ func (h *hunt) logInputs(command func() *exec.Cmd) func() *exec.Cmd {
 
 // cacheable reports whether the logs of workers can have all inputs of the hunt. They lack those of real processes, and the
 // fresh seeds of -zoobreak.for. In tier B the lock and the writes of a log would be part of the run, and change its replay.
-func (h *hunt) cacheable() bool {
+func (h *goTest) cacheable() bool {
 	return !guest.Exact && h.settings.For == 0 && len(h.scenario.Commands()) == 0
 }

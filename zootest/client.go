@@ -31,7 +31,7 @@ type client struct {
 }
 
 // beClient does not return: the simulator ends the process with the run.
-func (h *hunt) beClient() {
+func (h *goTest) beClient() {
 	if err := enterHuntDir(); err != nil {
 		h.t.Fatal("zootest: ", err)
 	}

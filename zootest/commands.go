@@ -21,7 +21,7 @@ import (
 //
 // A test cannot learn the directory in which go test was typed, so the command names the package by its import path, which
 // works anywhere in the module. The plan's file is relative to the package, where go test runs the test.
-func (h *hunt) replayCommand(plan string) cmdline.Command {
+func (h *goTest) replayCommand(plan string) cmdline.Command {
 	args := scenarios.Secrets(h.scenario, nil).Mask().Words(forwarded())
 	g := cmdline.GoTest{Build: thisBuild(), Test: h.t.Name(), Package: thisPackage(), Args: withFlags(args, h.second.flags())}
 	if plan != inlineName {

@@ -4,7 +4,7 @@ import "github.com/zoobreak/zoobreak/scenarios/settings"
 
 // NoFaults injects no faults, whatever the world and the other options ask for. Seeds still vary latencies and the order of
 // goroutines. Saved plans keep their faults.
-func NoFaults() Option { return func(h *hunt) { h.settings.NoFaults = true } }
+func NoFaults() Option { return func(h *goTest) { h.settings.NoFaults = true } }
 
 // Thorough adds what production can do, at any time before the end: faults after minutes, host names and failing lookups,
 // a minority that stays away, slow threads and half-open connections. Later releases may add more. Kills and pauses of clients are separate.
@@ -19,11 +19,11 @@ func SlowThreads() Option { return Setting("with", settings.Threads) }
 func Strict() Option { return Setting("strict", "true") }
 
 // KeepGoing runs all saved plans and seeds although some fail. Each distinct finding is shrunk, reported and saved.
-func KeepGoing() Option { return func(h *hunt) { h.settings.KeepGoing = true } }
+func KeepGoing() Option { return func(h *goTest) { h.settings.KeepGoing = true } }
 
 // Workers sets how many processes run seeds at once. The default is one for each processor.
 func Workers(n int) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.t.Helper()
 		if n < 1 {
 			h.t.Fatalf("zootest: Workers is %d; it must be at least 1", n)

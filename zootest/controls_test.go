@@ -65,7 +65,7 @@ func TestANewFindingKeepsTheSavedPlanOfItsSignature(t *testing.T) {
 	dir := t.TempDir()
 	victim(t, dir, "^Broken$", "-zoobreak.shrink=0")
 	file := files(t, filepath.Join(dir, kept, "*.json"))[0]
-	old, err := campaign.LoadRepro(file)
+	old, err := hunt.LoadRepro(file)
 	require.NoError(t, err)
 	old.Plan.Idle = []int{2} // so that it passes
 	require.NoError(t, os.WriteFile(file, old.JSON(), 0o666))

@@ -18,7 +18,7 @@ const listedBranches = 100
 var goRelease = runtime.Version()
 
 // codeTally returns nil unless the test was built with -cover.
-func (h *hunt) codeTally() *codecov.Tally {
+func (h *goTest) codeTally() *codecov.Tally {
 	h.t.Helper()
 	const lost = "the hunt reports no coverage, and coverage guides no search"
 	wanted := h.settings.Cover || testing.CoverMode() != ""
@@ -43,7 +43,7 @@ func (h *hunt) codeTally() *codecov.Tally {
 	return tally
 }
 
-func (h *hunt) newTally() (*codecov.Tally, error) {
+func (h *goTest) newTally() (*codecov.Tally, error) {
 	if !codecov.Instrumented() {
 		return nil, codecov.ErrNothingUnderTest
 	}

@@ -67,7 +67,7 @@ func TestACustomFaultIsDrawnShrunkSavedAndReplayed(t *testing.T) {
 
 	plans := files(t, filepath.Join(dir, "testdata/zoobreak/Stuttering-*.json"))
 	require.Len(t, plans, 1)
-	r, err := campaign.LoadRepro(plans[0])
+	r, err := hunt.LoadRepro(plans[0])
 	require.NoError(t, err)
 	require.Len(t, r.Plan.Faults, 1)
 	require.Equal(t, stutter, r.Plan.Faults[0].Kind)

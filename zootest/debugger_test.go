@@ -48,6 +48,6 @@ func TestADebuggerStopsBeforeAnEvent(t *testing.T) {
 	c.Env = append(os.Environ(), victimsOnly+"=1")
 	out, err = c.CombinedOutput()
 	require.NoError(t, err, string(out))
-	require.Contains(t, string(out), "zootest.(*hunt).stopBefore", "where it has stopped")
+	require.Contains(t, string(out), "zootest.(*goTest).stopBefore", "where it has stopped")
 	require.Contains(t, string(out), "zootest.alone", "where the program stands")
 }

@@ -7,4 +7,4 @@ import "github.com/zoobreak/zoobreak/history/outcome"
 // is where those of failures are. All assertions of a program have one signature. Expect implies FailOnKnownDefects.
 func Expect(signature string) Option { return Setting("expect", signature) }
 
-func (h *hunt) expects(f outcome.Finding) bool { return h.test.Expects(f) }
+func (h *goTest) expects(f outcome.Finding) bool { return h.test.Expects(f) }

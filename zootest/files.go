@@ -13,7 +13,7 @@ import (
 )
 
 // kept is where plans of failures are kept, for the next run and for version control.
-const kept = campaign.KeptDir
+const kept = hunt.KeptDir
 
 // inPackage returns the way to a path that is relative to the package, also after t.Chdir. A path that exists in the current
 // directory stays as it is, because earlier releases saved plans there.
@@ -36,7 +36,7 @@ func isNearPackage(dir string) bool {
 
 // givenPlan returns the file or the line of -zoobreak.plan.
 func givenPlan() string {
-	if campaign.IsLine(*planFlag) {
+	if hunt.IsLine(*planFlag) {
 		return *planFlag
 	}
 	return inPackage(*planFlag)
@@ -44,7 +44,7 @@ func givenPlan() string {
 
 // fileStem begins the names of a test's files. A hash keeps those of the subtests a<b and a>b apart, and those of a/b and a-b.
 func fileStem(test string) string {
-	name := campaign.FileName(test)
+	name := hunt.FileName(test)
 	if name != strings.Replace(test, "/", "-", 1) {
 		name += fmt.Sprintf("-%04x", uint16(crc32.ChecksumIEEE([]byte(test))))
 	}
@@ -52,7 +52,7 @@ func fileStem(test string) string {
 }
 
 // findingName is what the plan and the report of a finding are called.
-func findingName(test string, f campaign.Found) string {
+func findingName(test string, f hunt.Found) string {
 	name := fileStem(test) + "-" + f.ID()
 	if f.Finding.Rule == failedRule { // all assertions have one signature, and the plan of one that was mended must stay
 		name += fmt.Sprintf("-%08x", crc32.ChecksumIEEE(f.Plan.JSON()))
@@ -61,18 +61,18 @@ func findingName(test string, f campaign.Found) string {
 }
 
 // planFile is where the plan of a finding is kept.
-func planFile(test string, f campaign.Found) string {
+func planFile(test string, f hunt.Found) string {
 	return filepath.Join(inPackage(kept), findingName(test, f)+".json")
 }
 
 // namedFor reports whether a file has a name that a plan of the test may have.
 func namedFor(file, test string) bool {
-	return strings.HasPrefix(campaign.FileName(filepath.Base(file)), campaign.FileName(test)+"-")
+	return strings.HasPrefix(hunt.FileName(filepath.Base(file)), hunt.FileName(test)+"-")
 }
 
 // keptPlans returns the files of the plans of all tests, in order.
 func keptPlans() []string {
-	all, _ := campaign.PlansIn(inPackage(kept)) // without the folder there are none
+	all, _ := hunt.PlansIn(inPackage(kept)) // without the folder there are none
 	return all
 }
 
@@ -80,7 +80,7 @@ func keptPlans() []string {
 // is no plan, or that of a test for which it is not named: to run it says what is wrong.
 func savedPlans(test string) []string {
 	return slices.DeleteFunc(keptPlans(), func(file string) bool {
-		r, err := campaign.LoadRepro(file)
+		r, err := hunt.LoadRepro(file)
 		if err != nil {
 			return !namedFor(file, test)
 		}

@@ -101,7 +101,7 @@ func usualSeeds() uint64 {
 }
 
 // efforts returns what is asked for: the same seeds every time, unless told otherwise, so that a commit has one verdict.
-func (h *hunt) efforts() effort {
+func (h *goTest) efforts() effort {
 	h.t.Helper()
 	text := cmp.Or(h.settings.Seeds, fmt.Sprint("1..", usualSeeds()))
 	switch {
@@ -160,7 +160,7 @@ func schedule(t *testing.T) (s guest.Schedule) {
 }
 
 // shrinkBudget returns the most runs that shrinking may take.
-func (h *hunt) shrinkBudget() int {
+func (h *goTest) shrinkBudget() int {
 	if h.settings.Shrink == nil {
 		return shrinkRuns
 	}

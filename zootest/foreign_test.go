@@ -36,7 +36,7 @@ func TestAPlanOfAnotherArchitecture(t *testing.T) {
 	}
 	run(false)
 	file := files(t, filepath.Join(dir, kept, "*.json"))[0]
-	r, err := campaign.LoadRepro(file)
+	r, err := hunt.LoadRepro(file)
 	require.NoError(t, err)
 	other := map[string]string{"amd64": "arm64", "arm64": "amd64"}[runtime.GOARCH]
 	r.Plan.Architecture, r.Digest = other, "0123456789abcdef"

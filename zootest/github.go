@@ -35,7 +35,7 @@ func userLine() (at place) {
 }
 
 // annotate is annotateAt for the line that hunts.
-func (h *hunt) annotate(level, title, message string) { annotateAt(h.caller, level, title, message) }
+func (h *goTest) annotate(level, title, message string) { annotateAt(h.caller, level, title, message) }
 
 // annotateAt shows a message beside a line, in the changes that a run of GitHub Actions is for. It is printed as
 // a workflow command; elsewhere nothing is.
@@ -61,7 +61,7 @@ var (
 )
 
 // summarise adds the report to the summary of a step of GitHub Actions.
-func (h *hunt) summarise(f reports.Finding) {
+func (h *goTest) summarise(f reports.Finding) {
 	file := os.Getenv("GITHUB_STEP_SUMMARY")
 	if file == "" {
 		return
@@ -69,7 +69,7 @@ func (h *hunt) summarise(f reports.Finding) {
 	var b bytes.Buffer
 	err := reports.Markdown(&b, f)
 	if err == nil {
-		err = campaign.AppendLine(file, b.Bytes())
+		err = hunt.AppendLine(file, b.Bytes())
 	}
 	if err != nil {
 		h.t.Logf("zootest: cannot write the job summary: %v", err)

@@ -23,13 +23,13 @@ func WritesChildren(path string) Option {
 }
 
 // hasOtherService reports whether the servers of the world are not ZooKeeper's.
-func (h *hunt) hasOtherService() bool {
+func (h *goTest) hasOtherService() bool {
 	s := h.scenario.Service
 	return s != nil && s.Name != "" && s.Name != scenarios.ZooKeeper().Name
 }
 
 func writes(w scenarios.Write) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.t.Helper()
 		if err := w.Path.Validate(); err != nil {
 			h.t.Fatalf("zootest: Writes: %s", printable.Line(err.Error()))
@@ -44,7 +44,7 @@ func writes(w scenarios.Write) Option {
 
 // FailOnKnownDefects makes the known defects of the current go-zookeeper/zk fail the test. Without it they are only counted in the
 // test's log, since a user of the library cannot fix them.
-func FailOnKnownDefects() Option { return func(h *hunt) { h.settings.KnownDefects = true } }
+func FailOnKnownDefects() Option { return func(h *goTest) { h.settings.KnownDefects = true } }
 
 // settle sets the times after the faults. A program is stuck if no program has made progress for the patience: the session of a client
 // that is gone must first expire, and another client reconnect.
@@ -55,7 +55,7 @@ func (w World) settle(s *scenarios.Scenario) {
 }
 
 // knownDefects lists those that the runs have shown.
-func knownDefects(s campaign.Summary) string {
+func knownDefects(s hunt.Summary) string {
 	var b strings.Builder
 	for _, d := range programs.KnownDefects() {
 		if n := s.Threats[d.ID]; n > 0 {

@@ -16,7 +16,7 @@ import (
 // variable, so each pass says that. Where the source shows one, a warning names it, because go test hides the log of a pass.
 
 // notShared returns that line of a pass, if the clients were processes.
-func (h *hunt) notShared() []string {
+func (h *goTest) notShared() []string {
 	if !h.settings.Processes {
 		return nil
 	}

@@ -18,12 +18,12 @@ import (
 )
 
 // Option changes what a hunt runs or checks.
-type Option func(*hunt)
+type Option func(*goTest)
 
 // Judge adds a custom checker: one with its own rules (checkers.New), or a linearizability model (linear.New). It sees the
 // clients' operations and the servers' events. If it examines nothing in a hunt of 20 runs or more, the test fails.
 func Judge(c checkers.Checker) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.scenario.Checkers = append(h.scenario.Checkers, c)
 		h.judges = append(h.judges, c.Name())
 	}
@@ -31,23 +31,23 @@ func Judge(c checkers.Checker) Option {
 
 // AllChecks makes findings of the rules that a correct system need not keep, such as that all replicas come to agree, or that
 // fencing tokens rise. Without it, breaking one only logs a warning. docs/checks.md lists them.
-func AllChecks() Option { return func(h *hunt) { h.settings.AllChecks = true } }
+func AllChecks() Option { return func(h *goTest) { h.settings.AllChecks = true } }
 
 // Faults adds custom faults to each plan. Draw returns those of one run, which may be correlated, such as all hosts of a
 // rack. They are counted, shrunk and saved like other faults. Draw must use only r for randomness.
 func Faults(draw func(r *rand.Rand) []fault.Clause) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.scenario.AddStory(func(key rng.Key) []fault.Clause { return draw(chance(key.Of("faults of the caller"))) })
 	}
 }
 
 // Date sets what the wall clocks of guests show when a run begins, such as a day on which a certificate is valid. The default is
 // 2026-01-01 UTC. It must be a constant, between the years 2000 and 2100. Saved plans keep their date.
-func Date(date time.Time) Option { return func(h *hunt) { h.settings.Date = date } }
+func Date(date time.Time) Option { return func(h *goTest) { h.settings.Date = date } }
 
 // Kinds adds kinds of faults to those that are drawn, such as a custom one from sim.Register.
 func Kinds(kinds ...fault.Kind) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.scenario.Faults.Kinds, h.kinds = slices.Concat(h.scenario.Faults.Kinds, kinds), append(h.kinds, kinds...)
 	}
 }
@@ -55,7 +55,7 @@ func Kinds(kinds ...fault.Kind) Option {
 // Without leaves faults of these kinds out of the hunt. Use it for a fault that the program is not meant to survive, such as
 // fault.Expire if it relies on a session lasting for its whole timeout. Saved plans keep their faults.
 func Without(kinds ...fault.Kind) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.t.Helper()
 		for _, k := range kinds {
 			if _, known := fault.Describe(k); !known {
@@ -69,7 +69,7 @@ func Without(kinds ...fault.Kind) Option {
 // LongestOutage states the longest outage that the program must survive: no drawn fault lasts longer. Faults can still overlap
 // or follow each other. Without it, a hunt has outages of up to three minutes. Saved plans and custom faults keep their lengths.
 func LongestOutage(d time.Duration) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.t.Helper()
 		if d < time.Millisecond {
 			h.t.Fatalf("zootest: LongestOutage is %v; it must be at least 1ms", d)
@@ -84,7 +84,7 @@ func LongestOutage(d time.Duration) Option {
 // The program of Hunt reads them with [Planned], and their names and arguments are its own. If none has a time, they are
 // spread over the time in which faults happen.
 func Operations(draw func(r *rand.Rand, client int) []workloads.Op) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.scenario.Ops = func(key rng.Key, client int) []workloads.Op {
 			return spread(draw(chance(key), client), key, h.scenario.Duration)
 		}
@@ -98,7 +98,7 @@ func chance(key rng.Key) *rand.Rand {
 
 // Seeds limits the number of seeds, unless a flag chooses them. Use it if there are many tests, or runs are slow.
 func Seeds(n int) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.settings.Seeds = ""
 		if n != 0 {
 			h.settings.Seeds = fmt.Sprint("1..", min(uint64(n), usualSeeds()))
@@ -120,14 +120,14 @@ func Seeds(n int) Option {
 // Acceptances for a whole package go into testdata/zoobreak/accepted.json, with an optional expiry date: [{"rule":
 // "ME-belief [limitation]", "reason": "...", "until": "2027-01-31"}].
 func Accept(rule, reason string) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.test.Accepted = append(h.test.Accepted, regression.Acceptance{Rule: rule, Reason: reason})
 	}
 }
 
 // admitAcceptances finds slips. The rules of a checker of the caller's are not known, nor those of the other tests
 // that a standing acceptance may be for.
-func (h *hunt) admitAcceptances() {
+func (h *goTest) admitAcceptances() {
 	h.t.Helper()
 	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) })
 	for _, a := range h.test.Accepted {

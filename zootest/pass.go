@@ -16,7 +16,7 @@ import (
 )
 
 // pass says how far a result without failures reaches.
-func (h *hunt) pass(r *regression.Result) {
+func (h *goTest) pass(r *regression.Result) {
 	h.t.Helper()
 	s := r.Seeds.Summary
 	h.warnIfUndeclared(s)
@@ -41,14 +41,14 @@ func (h *hunt) pass(r *regression.Result) {
 }
 
 // warnIfUndeclared is needed because go test hides the log of a pass, which says the same. An assertion counts as a property does.
-func (h *hunt) warnIfUndeclared(s campaign.Summary) {
+func (h *goTest) warnIfUndeclared(s hunt.Summary) {
 	if declared.Nothing(s.Recipes) && len(h.judges) == 0 && !hasAssertion(h.program) {
 		const text = "%s The test's assertions and the checks that are always on, such as for panics and hangs, did apply."
 		h.warn(regression.Warning(warnings.NothingDeclared, "", text, declared.Counts(s.Recipes)))
 	}
 }
 
-func inFull(s campaign.Summary) string {
+func inFull(s hunt.Summary) string {
 	var b strings.Builder
 	if s.Canary != nil {
 		printable.Fprintf(&b, "\nCanary: %v.", s.Canary)

@@ -41,7 +41,7 @@ func Planned(p *Process) iter.Seq[workloads.Op] {
 }
 
 // operationsOfProgram is the last option of Hunt, whose program gives all operations their meaning.
-func operationsOfProgram(h *hunt) {
+func operationsOfProgram(h *goTest) {
 	draw := h.scenario.Ops
 	if draw == nil {
 		return
@@ -74,7 +74,7 @@ func spread(ops []workloads.Op, key rng.Key, duration time.Duration) []workloads
 }
 
 // plannedOps returns the table of a client that is a real process. It has only its own operations.
-func (h *hunt) plannedOps(g *goclient.Greeting) *planned.Table[workloads.Op] {
+func (h *goTest) plannedOps(g *goclient.Greeting) *planned.Table[workloads.Op] {
 	table := make(planned.Table[workloads.Op], g.Index)
 	if err := json.Unmarshal(g.Ops, &table[g.Index-1]); err != nil {
 		h.t.Fatal("zootest: ", err)

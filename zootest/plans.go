@@ -19,9 +19,9 @@ import (
 )
 
 // runGiven runs the plan that is asked for. One that go test ./... gives to all packages is for one test only.
-func (h *hunt) runGiven(ctx context.Context, file string) {
+func (h *goTest) runGiven(ctx context.Context, file string) {
 	h.t.Helper()
-	if r, err := campaign.LoadRepro(file); err == nil && r.Plan.Scenario != h.t.Name() && !given("plan") {
+	if r, err := hunt.LoadRepro(file); err == nil && r.Plan.Scenario != h.t.Name() && !given("plan") {
 		if r.Package == thisPackage() && gone(r.Plan.Scenario) {
 			h.t.Fatalf("zootest: %s is a plan of %s, and this package has no such test", variable("plan"), printable.Line(r.Plan.Scenario))
 		}
@@ -31,15 +31,15 @@ func (h *hunt) runGiven(ctx context.Context, file string) {
 }
 
 // tellAlone tells of a plan that is all that the test runs, so that no hunt says afterwards how far a pass reaches.
-func (h *hunt) tellAlone(x regression.Plan) {
+func (h *goTest) tellAlone(x regression.Plan) {
 	h.t.Helper()
-	if x.State == campaign.Fails {
+	if x.State == hunt.Fails {
 		x.Found.FindCause(x.Pool)
 	}
 	h.warn(x.Warnings...)
 	h.tell(x)
 	switch x.State {
-	case campaign.Fixed, campaign.Expected:
+	case hunt.Fixed, hunt.Expected:
 		s := h.summaryOf(x)
 		h.warnIfUndeclared(s)
 		for _, line := range h.notShared() {
@@ -51,7 +51,7 @@ func (h *hunt) tellAlone(x regression.Plan) {
 		if h.settings.Verbose {
 			h.t.Log(verdictCard(s))
 		}
-	case campaign.Drifted:
+	case hunt.Drifted:
 		h.warnOfDrift(1, 1)
 	case engine.Foreign:
 		h.t.Skip("zootest: the plan is of another architecture, and shows nothing here")
@@ -59,7 +59,7 @@ func (h *hunt) tellAlone(x regression.Plan) {
 }
 
 // warnOfDrift counts the plans that test nothing.
-func (h *hunt) warnOfDrift(drifted, of int) {
+func (h *goTest) warnOfDrift(drifted, of int) {
 	if drifted > 0 {
 		h.warn(regression.Warning(warnings.PlanUntested, "drifted", "plans that have drifted, and test nothing: %d of %d; see: %s", drifted, of, plansCommand()))
 		h.attributes(map[string]string{"drifted": fmt.Sprint(drifted)})
@@ -70,7 +70,7 @@ const onlyInTierB = "pauses or kills a client, or sets its clock, which needs zo
 
 // runnable returns the saved plans of the test that this tier can run, and says which it cannot.
 // With -zoobreak.seed there are none: a saved plan that fails would keep that seed from running.
-func (h *hunt) runnable() (files []string) {
+func (h *goTest) runnable() (files []string) {
 	h.t.Helper()
 	if chosen(h.t) == "seed" {
 		return nil
@@ -80,7 +80,7 @@ func (h *hunt) runnable() (files []string) {
 		if h.needsProcesses(file) {
 			continue
 		}
-		if r, err := campaign.LoadRepro(file); err == nil && r.NeedsTierB() && !h.scenario.Exact() {
+		if r, err := hunt.LoadRepro(file); err == nil && r.NeedsTierB() && !h.scenario.Exact() {
 			h.t.Logf("%s: not run: it %s", file, onlyInTierB)
 			h.annotate("warning", "zootest: a saved plan was not run", file+" needs zoobreak test instead of go test")
 			continue
@@ -95,11 +95,11 @@ var warnedOfStrays sync.Once
 
 // refuseOrphans fails this test for a saved plan that has none to fail: else renaming a test would end its regression tests
 // unnoticed. Other files that no test runs get a warning.
-func (h *hunt) refuseOrphans() {
+func (h *goTest) refuseOrphans() {
 	h.t.Helper()
 	strays := regression.Strays(inPackage(kept))
 	for _, file := range keptPlans() {
-		r, err := campaign.LoadRepro(file)
+		r, err := hunt.LoadRepro(file)
 		namedFor, _, _ := strings.Cut(filepath.Base(file), "-")
 		switch {
 		case errors.As(err, new(interface{ TooLarge() })):
@@ -117,14 +117,14 @@ func (h *hunt) refuseOrphans() {
 }
 
 // tellPlans tells of the saved plans that ran before the seeds. To a test that expects a finding, only that is news.
-func (h *hunt) tellPlans(all []regression.Plan) {
+func (h *goTest) tellPlans(all []regression.Plan) {
 	h.t.Helper()
 	drifted := 0
 	for _, x := range all {
-		if h.test.Expect != "" && !x.Decides && x.State != campaign.Unreadable {
+		if h.test.Expect != "" && !x.Decides && x.State != hunt.Unreadable {
 			continue
 		}
-		if x.State == campaign.Drifted {
+		if x.State == hunt.Drifted {
 			drifted++
 		}
 		h.tell(x)
@@ -133,38 +133,38 @@ func (h *hunt) tellPlans(all []regression.Plan) {
 }
 
 // tell says in the test's log what has become of a plan. One that no longer fails is kept, as a regression test.
-func (h *hunt) tell(x regression.Plan) {
+func (h *goTest) tell(x regression.Plan) {
 	h.t.Helper()
 	if x.Note != "" {
 		h.t.Log(printable.Sprintf("%s: note: %s", x.File, x.Note))
 	}
 	switch x.State {
-	case campaign.Unreadable:
+	case hunt.Unreadable:
 		if errors.Is(x.Err, context.DeadlineExceeded) {
 			x.Says = x.File + ": it was not run with all its neighbors: " + noTime()
 		}
 		h.t.Fatalf("zootest: %s", printable.Line(x.Says))
-	case campaign.Fails:
+	case hunt.Fails:
 		h.tellFailure(x.Found, x.File)
 		h.logMatrix(h.summaryOf(x), x.Found)
-	case campaign.Drifted:
+	case hunt.Drifted:
 		h.t.Log(printable.Sprintf("%s: drifted: %s. It tests nothing now. To look for another plan with the same failure: %s", x.File, x.Says, plansCommand("--refresh")))
 		h.annotate("warning", "zootest: a saved plan has drifted", x.File+": "+x.Says)
 	case engine.Foreign:
 		h.t.Log(printable.Sprintf("%s: foreign: %s", x.File, x.Says))
-	case campaign.Fixed:
+	case hunt.Fixed:
 		h.t.Log(printable.Sprintf("%s: this plan does not fail: %s", x.File, strings.Join(append([]string{x.Says}, x.Excused()...), ". ")))
-	case campaign.Expected:
+	case hunt.Expected:
 		h.t.Logf("%s: this plan does not fail: its finding is accepted", x.File)
 	}
 }
 
-func (h *hunt) summaryOf(x regression.Plan) campaign.Summary {
-	return campaign.SummaryOf(h.scenario, x.Found.Outcome, h.test.Patterns())
+func (h *goTest) summaryOf(x regression.Plan) hunt.Summary {
+	return hunt.SummaryOf(h.scenario, x.Found.Outcome, h.test.Patterns())
 }
 
 // concludeFromPlans keeps a test without seeds from passing unless a plan has tested it.
-func (h *hunt) concludeFromPlans(all []regression.Plan) {
+func (h *goTest) concludeFromPlans(all []regression.Plan) {
 	h.t.Helper()
 	switch {
 	case len(all) == 0:
@@ -174,7 +174,7 @@ func (h *hunt) concludeFromPlans(all []regression.Plan) {
 		h.t.Errorf("zootest: %q is expected, and no plan shows it", h.test.Expect)
 	case allAre(all, engine.Foreign):
 		h.t.Skip("zootest: all its saved plans are of another architecture and show nothing here, and it has no seeds")
-	case allAre(all, campaign.Drifted, engine.Foreign):
+	case allAre(all, hunt.Drifted, engine.Foreign):
 		h.t.Error("zootest: nothing was tested: all saved plans have drifted, and there are no seeds")
 	default:
 		for _, line := range h.notShared() {
@@ -183,6 +183,6 @@ func (h *hunt) concludeFromPlans(all []regression.Plan) {
 	}
 }
 
-func allAre(plans []regression.Plan, states ...campaign.State) bool {
+func allAre(plans []regression.Plan, states ...hunt.State) bool {
 	return !slices.ContainsFunc(plans, func(x regression.Plan) bool { return !slices.Contains(states, x.State) })
 }

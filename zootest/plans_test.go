@@ -11,14 +11,14 @@ import (
 )
 
 // calm is a plan of a test in the small world, without faults.
-func calm(test string) *campaign.Repro {
+func calm(test string) *hunt.Repro {
 	p := scenario(test, small.orDefault(), nil).Draw(1)
 	p.Faults = nil
-	return &campaign.Repro{Version: campaign.ReproVersion, Package: thisPackage(), Plan: p}
+	return &hunt.Repro{Version: hunt.ReproVersion, Package: thisPackage(), Plan: p}
 }
 
 // keeping returns the directory of a package that has saved a plan.
-func keeping(t *testing.T, file string, r *campaign.Repro) (dir string) {
+func keeping(t *testing.T, file string, r *hunt.Repro) (dir string) {
 	t.Helper()
 	dir = t.TempDir()
 	require.NoError(t, os.MkdirAll(filepath.Join(dir, kept), 0o777))

@@ -21,7 +21,7 @@ import (
 //
 // I and O may have unexported fields, but no interface, function or channel.
 func Linearizable[I, O any](model porcupine.Model) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.t.Helper()
 		c, err := usermodel.New[I, O](model)
 		if err != nil {

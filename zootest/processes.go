@@ -55,7 +55,7 @@ func passOnFailureAbove(t *testing.T, s *scenarios.Scenario) {
 }
 
 // warnIfUnreadable says what clients that are processes lack if the simulator cannot read their goroutines.
-func (h *hunt) warnIfUnreadable() {
+func (h *goTest) warnIfUnreadable() {
 	if !h.scenario.HasGoProcesses() {
 		return
 	}

@@ -251,7 +251,7 @@ func TestADefaultHuntSweepsTheFirstRequests(t *testing.T) {
 
 func TestWithoutLeavesKindsOut(t *testing.T) {
 	t.Parallel()
-	h := &hunt{t: t, scenario: scenario("without", World{}.orDefault(), readRoot)}
+	h := &goTest{t: t, scenario: scenario("without", World{}.orDefault(), readRoot)}
 	Without(fault.Expire, fault.Kill)(h)
 	require.NoError(t, h.apply(h.settings))
 	for seed := range uint64(50) {

@@ -59,7 +59,7 @@ func (a *assertions) warnOfPrograms(end *history.End) {
 }
 
 // skipIfAsked skips a test without findings if a program has asked for that. All its seeds have run, so that hides nothing.
-func (h *hunt) skipIfAsked(s campaign.Summary) {
+func (h *goTest) skipIfAsked(s hunt.Summary) {
 	h.t.Helper()
 	if i := slices.IndexFunc(s.Warnings, func(w reports.Warning) bool { return w.Kind == warnings.ProgramSkipped }); i >= 0 && !h.t.Failed() {
 		h.t.Skip("zootest: " + printable.Line(s.Warnings[i].Message))

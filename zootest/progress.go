@@ -33,7 +33,7 @@ var interruptGrace = time.Second
 // follow makes a hunt print how many runs it has made, each seed with a new finding, and the progress of shrinking.
 // Ctrl-C cancels the returned context in place of ending the test binary, so that the result so far is reported. A second
 // Ctrl-C ends the binary.
-func (h *hunt) follow(ctx context.Context, c *campaign.Config) (_ context.Context, stop func()) {
+func (h *goTest) follow(ctx context.Context, c *hunt.Config) (_ context.Context, stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	signals := make(chan os.Signal, 1)
 	signal.Notify(signals, os.Interrupt)
@@ -50,7 +50,7 @@ func (h *hunt) follow(ctx context.Context, c *campaign.Config) (_ context.Contex
 	}()
 	start := time.Now()
 	shown := start
-	c.Listen.Progress = func(s campaign.Summary) {
+	c.Listen.Progress = func(s hunt.Summary) {
 		if time.Since(shown) >= min(max(quietFor, shown.Sub(start)/2), time.Minute) {
 			shown = time.Now()
 			h.announce(searched(*c, s, shown.Sub(start)))
@@ -58,7 +58,7 @@ func (h *hunt) follow(ctx context.Context, c *campaign.Config) (_ context.Contex
 	}
 	var announced *outcome.Outcome // the other findings of a run are mostly symptoms of its first
 	save := c.Listen.Seen
-	c.Listen.Seen = func(f campaign.Found) {
+	c.Listen.Seen = func(f hunt.Found) {
 		if _, misused := f.Outcome.Find(misuse); misused { // a model of the wrong types finds false violations
 			return
 		}
@@ -82,7 +82,7 @@ func (h *hunt) follow(ctx context.Context, c *campaign.Config) (_ context.Contex
 }
 
 // searched describes how far the search has come.
-func searched(c campaign.Config, s campaign.Summary, took time.Duration) string {
+func searched(c hunt.Config, s hunt.Summary, took time.Duration) string {
 	took = took.Round(time.Second)
 	line := fmt.Sprintf("run %d of %d after %v", s.Runs, c.Runs(), took)
 	switch {
@@ -103,7 +103,7 @@ func searched(c campaign.Config, s campaign.Summary, took time.Duration) string 
 }
 
 // failInterrupted ends the test of a hunt that Ctrl-C has stopped before any finding, and says which seeds it has run.
-func (h *hunt) failInterrupted(c campaign.Config, s campaign.Summary) {
+func (h *goTest) failInterrupted(c hunt.Config, s hunt.Summary) {
 	h.t.Helper()
 	line := "interrupted before the first run had ended"
 	if s.Runs > 0 {
@@ -123,10 +123,12 @@ func (h *hunt) failInterrupted(c campaign.Config, s campaign.Summary) {
 // can show it instead.
 func heldBack() bool { return !testing.Verbose() && progress.Relayed() }
 
-func (h *hunt) announce(line string) { progress.Println("zoobreak: " + h.scenario.Name + ": " + line) }
+func (h *goTest) announce(line string) {
+	progress.Println("zoobreak: " + h.scenario.Name + ": " + line)
+}
 
 // relayIfInterrupted shows the report of a finding that the go command would discard.
-func (h *hunt) relayIfInterrupted(f campaign.Found) error {
+func (h *goTest) relayIfInterrupted(f hunt.Found) error {
 	if !interrupted.Load() || !heldBack() {
 		return nil
 	}

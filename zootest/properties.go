@@ -56,7 +56,7 @@ func Eventually(name string, check func(t *Tree) error) Option {
 
 func addProperty(p properties.Property) Option {
 	noteIfDropped(p)
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.t.Helper()
 		all := &h.scenario.Properties
 		if p.Name == "" || p.Check == nil {
@@ -71,7 +71,7 @@ func addProperty(p properties.Property) Option {
 
 // mayNameProperty reports whether the beginning of a pattern can be a property's name. Those that programs state are not known
 // before the first run, but no rule has a blank. A bracket is more likely a misspelled class.
-func (h *hunt) mayNameProperty(text string) bool {
+func (h *goTest) mayNameProperty(text string) bool {
 	if strings.Contains(text, " ") && !strings.Contains(text, " [") {
 		return true
 	}

@@ -24,7 +24,7 @@ const raceRule = "data-race"
 const raceLogEnv = "ZOOBREAK_RACE_LOG"
 
 // logRaces makes the race detector of each worker write to a file: a process has no other way to read its own reports.
-func (h *hunt) logRaces(command func() *exec.Cmd) func() *exec.Cmd {
+func (h *goTest) logRaces(command func() *exec.Cmd) func() *exec.Cmd {
 	if buildSetting("-race") != "true" {
 		return command
 	}
@@ -41,7 +41,7 @@ func (h *hunt) logRaces(command func() *exec.Cmd) func() *exec.Cmd {
 
 // warnOfLateRace prints a report that no run has claimed. It is no finding, because killed processes run again while a
 // world is taken down.
-func (h *hunt) warnOfLateRace(dir string) {
+func (h *goTest) warnOfLateRace(dir string) {
 	logs, _ := os.ReadDir(dir)
 	for _, log := range logs {
 		report, _ := os.ReadFile(filepath.Join(dir, log.Name()))
@@ -54,7 +54,7 @@ func (h *hunt) warnOfLateRace(dir string) {
 	}
 }
 
-func (h *hunt) warnOfRace(f *outcome.Finding) {
+func (h *goTest) warnOfRace(f *outcome.Finding) {
 	w := regression.Warning(warnings.FailureInDoubt, f.Signature, "a data race outside the checked part of a run: %s", f.Message)
 	if len(h.test.Shown(w)) == 0 {
 		return

@@ -29,7 +29,7 @@ var recording struct {
 }
 
 // watchRecords is called before a worker's first run.
-func (h *hunt) watchRecords() {
+func (h *goTest) watchRecords() {
 	own := 0
 	for _, c := range h.scenario.Checkers {
 		if slices.Contains(h.judges, c.Name()) || !card.Judges(c.Name()) {

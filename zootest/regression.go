@@ -38,7 +38,7 @@ var advice = regression.Advice{
 const uncheckedWithoutZooKeeper = "Give a Cluster a Workload, check a property of your own with a Promise, or pass a checker to Judge."
 
 // completeTest adds to what the options have set.
-func (h *hunt) completeTest() {
+func (h *goTest) completeTest() {
 	h.t.Helper()
 	t := &h.test
 	t.Scenario, t.Checkers, t.Kinds, t.KeepGoing, t.Advice = h.scenario, h.judges, h.kinds, h.settings.KeepGoing, advice
@@ -52,9 +52,9 @@ func (h *hunt) completeTest() {
 		t.Advice.Unchecked = uncheckedWithoutZooKeeper
 	}
 	t.Verbose, t.FaultsOff = h.settings.Verbose, h.faultsOffByFlag
-	t.Open = func(*campaign.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.scenario, h.pool, nil }
+	t.Open = func(*hunt.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.scenario, h.pool, nil }
 	t.Repro, t.Hunt, t.Unmeasured = repro, h.huntWith, h.shrinkBudget() == 0
-	t.PlanFile = func(f campaign.Found, _ *campaign.Repro) string { return planFile(h.t.Name(), f) }
+	t.PlanFile = func(f hunt.Found, _ *hunt.Repro) string { return planFile(h.t.Name(), f) }
 	t.Neighbors = neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}
 	t.Neighbors.Exact, t.ExactUnsigned = neighbors.Exact{Scenario: h.scenario.Name, Fresh: true, History: true, Trace: true}, true
 	if testing.Short() {
@@ -73,7 +73,7 @@ func (h *hunt) completeTest() {
 			h.announce(printable.Line(line))
 		}
 	}
-	expired, err := t.AcceptStanding(inPackage(campaign.Acceptances))
+	expired, err := t.AcceptStanding(inPackage(hunt.Acceptances))
 	if err != nil {
 		h.t.Fatalf("zootest: %v", err)
 	}
@@ -81,13 +81,13 @@ func (h *hunt) completeTest() {
 }
 
 // runTest runs the saved plans and the seeds, and fails the test unless they pass.
-func (h *hunt) runTest(ctx context.Context) {
+func (h *goTest) runTest(ctx context.Context) {
 	h.t.Helper()
 	var plans []string
 	if !h.faultsOffByFlag || h.test.Expect != "" { // saved plans have faults
 		plans = h.runnable()
 	}
-	config := func() (campaign.Config, error) { return h.config(h.efforts()), nil }
+	config := func() (hunt.Config, error) { return h.config(h.efforts()), nil }
 	if h.settings.Seeds == settings.NoSeeds && chosen(h.t) != "seed" {
 		config = nil
 	}
@@ -117,7 +117,7 @@ func (h *hunt) runTest(ctx context.Context) {
 	h.tellSeeds(r)
 }
 
-func (h *hunt) tellSeeds(r *regression.Result) {
+func (h *goTest) tellSeeds(r *regression.Result) {
 	h.t.Helper()
 	found := len(r.Findings)+len(r.Others) > 0
 	if found {
@@ -139,7 +139,7 @@ func (h *hunt) tellSeeds(r *regression.Result) {
 
 // huntWith runs a hunt whose verdict does not depend on which worker ran which seed. If the pool finds out during
 // the hunt that workers must not be reused, the seeds that passed on reused workers prove nothing, and run again.
-func (h *hunt) huntWith(ctx context.Context, c campaign.Config) (campaign.Summary, []campaign.Found, error) {
+func (h *goTest) huntWith(ctx context.Context, c hunt.Config) (hunt.Summary, []hunt.Found, error) {
 	h.t.Helper()
 	c.Code = h.codeTally()
 	deadline := ctx
@@ -155,10 +155,10 @@ func (h *hunt) huntWith(ctx context.Context, c campaign.Config) (campaign.Summar
 		}
 	}
 	reusing := h.pool.Isolation(h.scenario.Name) == nil
-	summary, found, err := campaign.Hunt(ctx, c)
+	summary, found, err := hunt.Hunt(ctx, c)
 	isolation := h.pool.Isolation(h.scenario.Name)
 	if reusing && isolation != nil && isolation.Unaudited > 0 && len(found) == 0 && err == nil && ctx.Err() == nil && c.For == 0 {
-		summary, found, err = campaign.Hunt(ctx, c)
+		summary, found, err = hunt.Hunt(ctx, c)
 	}
 	h.early, h.shown = cutShort(deadline, summary), time.Now()
 	h.test.Unmeasured = h.test.Unmeasured || interrupted.Load()

@@ -68,11 +68,11 @@ func TestASavedPlanRecordsItsEngine(t *testing.T) {
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Timed$", "-zoobreak.seeds=1..40")
 	require.False(t, passed, output)
-	r, err := campaign.LoadRepro(files(t, filepath.Join(dir, kept, "*.json"))[0])
+	r, err := hunt.LoadRepro(files(t, filepath.Join(dir, kept, "*.json"))[0])
 	require.NoError(t, err)
 	require.Equal(t, scenarios.Engine, r.Engine)
 	line, _ := r.Line()
-	r, err = campaign.ParseLine(line)
+	r, err = hunt.ParseLine(line)
 	require.NoError(t, err)
 	require.Equal(t, scenarios.Engine, r.Engine)
 	require.Equal(t, runtime.Version(), r.Go)
@@ -97,11 +97,11 @@ func TestAFailureThatNoNewProcessShowsIsNotSaved(t *testing.T) {
 func TestThePlanOfAnOldFindingDirectoryIsJudgedByItsSignature(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	record := campaign.Record{Version: 1, Scenario: "Timed", Digest: "0123456789abcdef", Engine: 4}
+	record := hunt.Record{Version: 1, Scenario: "Timed", Digest: "0123456789abcdef", Engine: 4}
 	record.Finding.Signature = failedRule + ": an assertion does not hold"
-	require.NoError(t, os.WriteFile(filepath.Join(dir, campaign.PlanFile), calm("Timed").Plan.JSON(), 0o666))
-	require.NoError(t, os.WriteFile(filepath.Join(dir, campaign.FindingFile), campaign.Encode(record), 0o666))
-	passed, output := victim(t, t.TempDir(), "^Timed$", withNeighbors, "-zoobreak.plan="+filepath.Join(dir, campaign.PlanFile))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, hunt.PlanFile), calm("Timed").Plan.JSON(), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, hunt.FindingFile), hunt.Encode(record), 0o666))
+	passed, output := victim(t, t.TempDir(), "^Timed$", withNeighbors, "-zoobreak.plan="+filepath.Join(dir, hunt.PlanFile))
 	require.False(t, passed, output)
 	require.Regexp(t, `(?s)saved by engine 4.*timing variant \d+ does.*unlucky`, output)
 }

@@ -18,7 +18,7 @@ import (
 var reportFlag = boolean("report", "with a seed or a plan: write its report and plots, even if it passes")
 
 // writeReport writes the directory of a finding, and lists in w the files to open first.
-func (h *hunt) writeReport(w io.Writer, f campaign.Found) error {
+func (h *goTest) writeReport(w io.Writer, f hunt.Found) error {
 	f.Package, f.Tags = thisPackage(), buildTags()
 	root, err := filepath.Abs(out(h.t)) // the reader need not be in the package's directory
 	if err != nil {
@@ -29,37 +29,37 @@ func (h *hunt) writeReport(w io.Writer, f campaign.Found) error {
 		return err
 	}
 	dir := filepath.Join(root, name)
-	saved, err := campaign.Open(dir)
+	saved, err := hunt.Open(dir)
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(reportdir.Plots(dir, saved), campaign.Render(dir, saved)); err != nil {
+	if err := cmp.Or(reportdir.Plots(dir, saved), hunt.Render(dir, saved)); err != nil {
 		return err
 	}
 	listReport(w, dir, h.inFull())
-	return writeOrder(w, dir, &campaign.Subject{Scenario: h.scenario, Plan: f.Plan, Finding: saved})
+	return writeOrder(w, dir, &hunt.Subject{Scenario: h.scenario, Plan: f.Plan, Finding: saved})
 }
 
 func listReport(w io.Writer, dir string, withPlots bool) {
-	printable.Fprintf(w, "  Report:        %s\n", filepath.Join(dir, campaign.PageFile))
+	printable.Fprintf(w, "  Report:        %s\n", filepath.Join(dir, hunt.PageFile))
 	if withPlots {
 		printable.Fprintf(w, "  Plots:         %s.svg and %s.svg\n", filepath.Join(dir, reportdir.Timeline), reportdir.Measures)
 	}
 }
 
 // writeOrder writes Porcupine's drawing, if the operations on some object have no linearization.
-func writeOrder(w io.Writer, dir string, s *campaign.Subject) error {
+func writeOrder(w io.Writer, dir string, s *hunt.Subject) error {
 	order, err := s.Order()
 	if err != nil || order == nil || order.Verdict != outcome.Fail {
 		return err
 	}
 	file := filepath.Join(dir, reports.OrderPage)
 	printable.Fprintf(w, "  Porcupine:     %s\n", file)
-	return campaign.WriteFile(file, order.Page)
+	return hunt.WriteFile(file, order.Page)
 }
 
 // wantsReport reads -zoobreak.report, and fails the test if no single run is named.
-func (h *hunt) wantsReport() bool {
+func (h *goTest) wantsReport() bool {
 	h.t.Helper()
 	wanted := isOn(h.t, "report", *reportFlag, false)
 	if wanted && !h.hasPlan() && chosen(h.t) != "seed" {
@@ -68,31 +68,31 @@ func (h *hunt) wantsReport() bool {
 	return wanted
 }
 
-func (h *hunt) hasPlan() bool { return *planFlag != "" || inlineFor(h.t.Name()) != nil }
+func (h *goTest) hasPlan() bool { return *planFlag != "" || inlineFor(h.t.Name()) != nil }
 
 // reportRun runs the given seed or plan once more, because a run that passes keeps no history, and writes its reports.
 // It prints their paths, because the log of a test that passes is shown only under -v.
-func (h *hunt) reportRun() {
+func (h *goTest) reportRun() {
 	h.t.Helper()
 	o, err := h.pool.RunFresh(h.requestToReport())
 	refuse(h.t, "report", err)
 	root, err := filepath.Abs(out(h.t))
 	refuse(h.t, "report", err)
-	refuse(h.t, "report", campaign.MakeOut(root))
-	dir := filepath.Join(root, fileStem(h.t.Name())+campaign.FileName("-seed-"+o.Seed))
-	again := h.replayCommand(filepath.Join(dir, campaign.PlanFile))
+	refuse(h.t, "report", hunt.MakeOut(root))
+	dir := filepath.Join(root, fileStem(h.t.Name())+hunt.FileName("-seed-"+o.Seed))
+	again := h.replayCommand(filepath.Join(dir, hunt.PlanFile))
 	refuse(h.t, "report", reportdir.Run(dir, h.scenario, o, again.String()))
 	printable.Fprintf(os.Stdout, "zootest: %s, seed %s, the whole run:\n", h.t.Name(), o.Seed)
 	listReport(os.Stdout, dir, true)
 	if all := o.Findings(); len(all) > 0 && o.History != nil {
 		plan, err := scenarios.ParsePlan(o.Plan)
 		refuse(h.t, "report", err)
-		finding := reports.Finding{Outcome: o, Finding: campaign.Telling(all)}
-		refuse(h.t, "report", writeOrder(os.Stdout, dir, &campaign.Subject{Scenario: h.scenario, Plan: plan, Finding: finding}))
+		finding := reports.Finding{Outcome: o, Finding: hunt.Telling(all)}
+		refuse(h.t, "report", writeOrder(os.Stdout, dir, &hunt.Subject{Scenario: h.scenario, Plan: plan, Finding: finding}))
 	}
 }
 
-func (h *hunt) requestToReport() worker.Request {
+func (h *goTest) requestToReport() worker.Request {
 	h.t.Helper()
 	q := worker.Request{Scenario: h.scenario.Name, History: true, CallSites: true}
 	if h.hasPlan() {
@@ -104,11 +104,11 @@ func (h *hunt) requestToReport() worker.Request {
 }
 
 // planOfSeed returns the plan of the run that stands for -zoobreak.seed in a hunt: the one that fails, or else the first.
-func (h *hunt) planOfSeed() *scenarios.Plan {
+func (h *goTest) planOfSeed() *scenarios.Plan {
 	h.t.Helper()
 	seed, err := scenarios.ParseSeed(*seedFlag)
 	refuse(h.t, "seed", err)
-	c := &campaign.Config{Pool: h.pool, Accept: h.test.Patterns(), Wanted: string(h.test.Expect)}
+	c := &hunt.Config{Pool: h.pool, Accept: h.test.Patterns(), Wanted: string(h.test.Expect)}
 	run, err := c.RunSeed(h.scenario, worker.Request{Scenario: h.scenario.Name, Seed: seed, Schedule: schedule(h.t)})
 	if err == nil && run.Plan == nil {
 		run.Plan, err = h.scenario.DrawSeed(seed)

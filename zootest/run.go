@@ -16,7 +16,7 @@ import (
 // other subtests that hunt are skipped.
 func Run(t *testing.T, plan string, test func(*testing.T)) {
 	t.Helper()
-	r, err := campaign.ParseRepro([]byte(strings.TrimSpace(plan)))
+	r, err := hunt.ParseRepro([]byte(strings.TrimSpace(plan)))
 	if err != nil {
 		t.Fatalf("zootest: Run: %v", err)
 	}
@@ -34,7 +34,7 @@ func Run(t *testing.T, plan string, test func(*testing.T)) {
 
 // inline is a plan that was given to Run.
 type inline struct {
-	repro *campaign.Repro
+	repro *hunt.Repro
 	ran   atomic.Bool
 }
 
@@ -51,7 +51,7 @@ func inlineFor(test string) *inline {
 	return nil
 }
 
-func (h *hunt) runInline(ctx context.Context, x *inline) {
+func (h *goTest) runInline(ctx context.Context, x *inline) {
 	h.t.Helper()
 	if x.repro.Plan.Scenario != h.t.Name() {
 		h.t.Skipf("zootest: the plan belongs to %s", x.repro.Plan.Scenario)

@@ -80,7 +80,7 @@ func TestAPlanOfTierBIsLeftToTierB(t *testing.T) {
 	dir, p := t.TempDir(), scenario("Fine", small.orDefault(), nil).Draw(1)
 	p.Faults = []fault.Clause{{Kind: fault.Pause, Who: fault.Client(1), At: 1e9, For: 1e9}}
 	require.NoError(t, os.MkdirAll(filepath.Join(dir, kept), 0o777))
-	require.NoError(t, os.WriteFile(filepath.Join(dir, kept, "Fine-1.json"), (&campaign.Repro{Version: 1, Tier: "B", Plan: p}).JSON(), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, kept, "Fine-1.json"), (&hunt.Repro{Version: 1, Tier: "B", Plan: p}).JSON(), 0o666))
 	passed, output := victim(t, dir, "^Fine$")
 	require.True(t, passed, output)
 	require.Contains(t, output, map[bool]string{false: "Fine-1.json: not run", true: "Fine-1.json: this plan does not fail"}[guest.Exact])

@@ -45,12 +45,12 @@ func (s *secondHunt) flags() (all []string) {
 }
 
 // mayUseProcesses reports whether the test could have that setting, and nobody has given it any value.
-func (h *hunt) mayUseProcesses() bool {
+func (h *goTest) mayUseProcesses() bool {
 	return h.settings.Facts&settings.GoProgram != 0 && h.settings.Origin(processesSetting).Name == ""
 }
 
 // otherWay returns the hunt that takes the place of a result, or nil.
-func (h *hunt) otherWay(r *regression.Result, err error) *secondHunt {
+func (h *goTest) otherWay(r *regression.Result, err error) *secondHunt {
 	h.t.Helper()
 	if h.second != nil || slices.ContainsFunc(r.Plans, func(p regression.Plan) bool { return p.Decides }) {
 		return nil
@@ -66,7 +66,7 @@ func (h *hunt) otherWay(r *regression.Result, err error) *secondHunt {
 }
 
 // stayInProcess takes back a value that was meant for many tests, if there is a refusal.
-func (h *hunt) stayInProcess(origin settings.Entry, refusal *history.SetupError) *secondHunt {
+func (h *goTest) stayInProcess(origin settings.Entry, refusal *history.SetupError) *secondHunt {
 	if refusal == nil {
 		return nil
 	}
@@ -89,7 +89,7 @@ func refusalIn(r *regression.Result, err error) (refusal *history.SetupError) {
 // ofSharedProcess are the limits that clients do not meet in processes of their own.
 var ofSharedProcess = []history.LimitKind{history.HeldByKilled, history.SharedState, history.SharedConnection, history.OutsideSimulation}
 
-func (h *hunt) continueAsProcesses(r *regression.Result) *secondHunt {
+func (h *goTest) continueAsProcesses(r *regression.Result) *secondHunt {
 	h.t.Helper()
 	cause, needsDial := whyNotInProcess(r)
 	if cause == "" {
@@ -110,7 +110,7 @@ func (h *hunt) continueAsProcesses(r *regression.Result) *secondHunt {
 
 // dialsIn reports whether a client dials in one run as processes. If none does, as when a program only reads the addresses or
 // fails before it connects, the first hunt has lacked no connection, and its verdict stands. So it does if the run is refused.
-func (h *hunt) dialsIn(next *secondHunt, seed scenarios.Seed) bool {
+func (h *goTest) dialsIn(next *secondHunt, seed scenarios.Seed) bool {
 	plan, err := h.scenario.DrawSeed(seed)
 	if err != nil {
 		return false
@@ -145,10 +145,10 @@ func whyNotInProcess(r *regression.Result) (cause string, needsDial bool) {
 	dialsOutside := func(w history.Warning) bool {
 		return w.Kind == warnings.DialsOutside.Kind && w.Subject == warnings.DialsOutside.Subject
 	}
-	hasConnected := func(f campaign.Found) bool {
+	hasConnected := func(f hunt.Found) bool {
 		return f.Outcome == nil || !slices.ContainsFunc(f.Outcome.Warnings, dialsOutside)
 	}
-	isOfSharing := func(u campaign.Undecided) bool { return slices.Contains(ofSharedProcess, u.Limit.Kind) }
+	isOfSharing := func(u hunt.Undecided) bool { return slices.Contains(ofSharedProcess, u.Limit.Kind) }
 	isSkip := func(w reports.Warning) bool { return w.Kind == warnings.ProgramSkipped }
 	switch i := slices.IndexFunc(r.Seeds.Undecided, isOfSharing); {
 	case slices.ContainsFunc(found, hasConnected):
@@ -161,7 +161,7 @@ func whyNotInProcess(r *regression.Result) (cause string, needsDial bool) {
 	return "", false
 }
 
-func describeSharing(u campaign.Undecided) string {
+func describeSharing(u hunt.Undecided) string {
 	what := "keeps state that all clients in one process share"
 	if u.Limit.Kind == history.OutsideSimulation {
 		what = "has a goroutine or a timer from before the run, which the clients in one process share"
@@ -179,7 +179,7 @@ func packageOf(stack []history.Site) string {
 }
 
 // demandSetting keeps a test from passing in a way that its author has not chosen: its checks may rely on shared variables.
-func (h *hunt) demandSetting() {
+func (h *goTest) demandSetting() {
 	h.t.Helper()
 	if h.second != nil && h.second.cause != "" && !h.t.Failed() {
 		h.t.Errorf("zootest: the test has no verdict in one process, and nothing fails as processes. "+
@@ -189,17 +189,17 @@ func (h *hunt) demandSetting() {
 
 // isOfProcesses reports whether a plan was found with the setting.
 func isOfProcesses(plan string) bool {
-	r, err := campaign.LoadRepro(plan)
+	r, err := hunt.LoadRepro(plan)
 	return err == nil && hasProcesses(r)
 }
 
-func hasProcesses(r *campaign.Repro) bool { return r.Settings[processesSetting] == "true" }
+func hasProcesses(r *hunt.Repro) bool { return r.Settings[processesSetting] == "true" }
 
 // needsProcesses reports whether this hunt must leave a saved plan to a second one.
-func (h *hunt) needsProcesses(plan string) bool { return h.mayUseProcesses() && isOfProcesses(plan) }
+func (h *goTest) needsProcesses(plan string) bool { return h.mayUseProcesses() && isOfProcesses(plan) }
 
 // isGivenPlanOfProcesses is needsProcesses for a plan that is all that the test runs.
-func (h *hunt) isGivenPlanOfProcesses() bool {
+func (h *goTest) isGivenPlanOfProcesses() bool {
 	if x := inlineFor(h.t.Name()); x != nil {
 		return h.mayUseProcesses() && hasProcesses(x.repro)
 	}
@@ -207,7 +207,7 @@ func (h *hunt) isGivenPlanOfProcesses() bool {
 }
 
 // warnOfPlansOfProcesses names the saved plans that no second hunt runs.
-func (h *hunt) warnOfPlansOfProcesses() {
+func (h *goTest) warnOfPlansOfProcesses() {
 	for _, file := range savedPlans(h.t.Name()) {
 		if h.needsProcesses(file) {
 			h.warn(regression.Warning(warnings.PlanUntested, file, "%s was not run: it needs the option %s", file, processesOption))

@@ -19,7 +19,7 @@ import (
 // Setting gives any setting a value, as its flag would: Setting("duration", "60s"). Variables and flags override it.
 // "zoobreak list settings" names them all.
 func Setting(name, value string) Option {
-	return func(h *hunt) {
+	return func(h *goTest) {
 		h.entries = append(h.entries, settings.Entry{Name: name, Value: value, Source: settings.Test, Spelling: "the setting " + name})
 	}
 }
@@ -97,7 +97,7 @@ type blueprint struct {
 }
 
 // configured returns the hunt with all its settings, in the test and in its workers.
-func (b blueprint) configured(t *testing.T, shared settings.Request) (*hunt, error) {
+func (b blueprint) configured(t *testing.T, shared settings.Request) (*goTest, error) {
 	t.Helper()
 	h := b.withOptions(t, b.scenario)
 	facts := b.facts | scenarios.Facts(h.scenario) | settings.OwnTest | settings.Programs | settings.Regression
@@ -124,11 +124,11 @@ func (b blueprint) configured(t *testing.T, shared settings.Request) (*hunt, err
 	return h, admitFirstPlan(h.scenario)
 }
 
-func (b blueprint) withOptions(t *testing.T, s *scenarios.Scenario) *hunt {
+func (b blueprint) withOptions(t *testing.T, s *scenarios.Scenario) *goTest {
 	t.Helper()
 	own := *s
 	own.Name, own.Checkers = t.Name(), slices.Clone(s.Checkers)
-	h := &hunt{t: t, scenario: &own}
+	h := &goTest{t: t, scenario: &own}
 	h.settings.Settings = scenarios.Asked(s)
 	for _, o := range b.options {
 		o(h)
@@ -136,7 +136,7 @@ func (b blueprint) withOptions(t *testing.T, s *scenarios.Scenario) *hunt {
 	return h
 }
 
-func (h *hunt) apply(x settings.Resolved) error {
+func (h *goTest) apply(x settings.Resolved) error {
 	h.faultsOffByFlag = x.NoFaults && !h.settings.NoFaults && x.Origin("no-faults").Source.IsShared()
 	h.settings, h.test.Expect = x, verdict.Pattern(x.Expect)
 	if x.NoFaults {
@@ -152,7 +152,7 @@ func (h *hunt) apply(x settings.Resolved) error {
 }
 
 // admitSettings fails the test if its settings contradict each other, and warns of those that have no effect.
-func (h *hunt) admitSettings() {
+func (h *goTest) admitSettings() {
 	h.t.Helper()
 	if h.settings.NoFaults && h.settings.Strategy != "" {
 		h.t.Fatal("zootest: -zoobreak.strategy searches for faults, and this hunt is to have none")

@@ -36,7 +36,7 @@ func TestAPlanKeepsTheSettingsOfItsFlags(t *testing.T) {
 	_, output := victim(t, dir, "^Broken$", "-zoobreak.strict", "-zoobreak.shrink=0", "-zoobreak.time-limit=1m")
 	require.Contains(t, output, "-zoobreak.time-limit is ignored")
 	require.Contains(t, output, "-zoobreak.strict=true", "the printed command has it")
-	r, err := campaign.LoadRepro(files(t, filepath.Join(dir, kept, "*.json"))[0])
+	r, err := hunt.LoadRepro(files(t, filepath.Join(dir, kept, "*.json"))[0])
 	require.NoError(t, err)
 	require.Equal(t, "true", r.Settings["strict"])
 

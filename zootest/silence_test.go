@@ -138,7 +138,7 @@ func TestOperationsArriveAndShrink(t *testing.T) {
 	dir := t.TempDir()
 	_, output := victim(t, dir, "^Operated$")
 	require.Contains(t, output, "dropped 17")
-	saved, err := campaign.LoadRepro(files(t, filepath.Join(dir, kept, "*.json"))[0])
+	saved, err := hunt.LoadRepro(files(t, filepath.Join(dir, kept, "*.json"))[0])
 	require.NoError(t, err)
 	require.Len(t, saved.Plan.Ops, 1)
 

@@ -17,9 +17,9 @@ func skipInTierA(t *testing.T, s *scenarios.Scenario, reason string) {
 	demandExact(t, s)
 	message := "NOTHING WAS TESTED: " + reason + ": run this test with zoobreak test"
 	warn(t, warnings.ProgramSkipped, message)
-	(&hunt{t: t, caller: userLine()}).annotate("warning", "zootest: test skipped", message)
+	(&goTest{t: t, caller: userLine()}).annotate("warning", "zootest: test skipped", message)
 	if file := os.Getenv("GITHUB_STEP_SUMMARY"); file != "" {
-		if err := campaign.AppendLine(file, []byte(printable.Sprintf("\n    %s: %s\n", t.Name(), message))); err != nil {
+		if err := hunt.AppendLine(file, []byte(printable.Sprintf("\n    %s: %s\n", t.Name(), message))); err != nil {
 			t.Logf("zootest: cannot write the job summary: %v", err)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // tellKept tells the command zoobreak what has become of each saved plan, and hunts for nothing but what they showed.
-func (h *hunt) tellKept(ctx context.Context, into string) {
+func (h *goTest) tellKept(ctx context.Context, into string) {
 	h.t.Helper()
 	for _, file := range savedPlans(h.t.Name()) {
 		if h.needsProcesses(file) {
@@ -30,28 +30,28 @@ func (h *hunt) tellKept(ctx context.Context, into string) {
 		if err != nil {
 			h.t.Fatalf("zootest: %s: %v", file, err)
 		}
-		if err := campaign.AppendKept(into, k); err != nil {
-			h.t.Fatalf("zootest: %s: %v", campaign.PlansEnv, err)
+		if err := hunt.AppendKept(into, k); err != nil {
+			h.t.Fatalf("zootest: %s: %v", hunt.PlansEnv, err)
 		}
 	}
 }
 
 // stateOf returns the state of a saved plan. On request it refreshes one that no longer shows its failure itself.
-func (h *hunt) stateOf(ctx context.Context, file string) (campaign.Kept, error) {
+func (h *goTest) stateOf(ctx context.Context, file string) (hunt.Kept, error) {
 	x := h.test.Examine(ctx, file, nil, neighbors.Always)
-	if x.State == campaign.Fails {
+	if x.State == hunt.Fails {
 		x.Says = x.Found.Finding.Signature
 	}
 	k := x.Kept
 	k.Test = h.t.Name()
 	switch {
-	case x.State == campaign.Unreadable:
+	case x.State == hunt.Unreadable:
 		return k, nil
-	case x.State != campaign.Fails || x.Decides && !h.expects(x.Found.Finding):
+	case x.State != hunt.Fails || x.Decides && !h.expects(x.Found.Finding):
 	case h.expects(x.Found.Finding) || showsOwn(x):
-		k.State = campaign.Expected
+		k.State = hunt.Expected
 	default: // which does not fail a test that expects something
-		k.State, k.Says = campaign.Drifted, "it shows an unexpected finding: "+x.Says
+		k.State, k.Says = hunt.Drifted, "it shows an unexpected finding: "+x.Says
 	}
 	var neighbor *scenarios.Plan
 	switch {
@@ -60,13 +60,13 @@ func (h *hunt) stateOf(ctx context.Context, file string) (campaign.Kept, error) 
 	case x.Found.Plan != x.Repro.Plan: // another signature may be another bug, so the plan is not replaced
 		k.Says += " (" + x.Note + ")"
 		return k, nil
-	case k.State == campaign.Fails || k.State == campaign.Expected:
+	case k.State == hunt.Fails || k.State == hunt.Expected:
 		return k, nil
 	case x.Repro.Signature == "":
 		k.Says += "; the file does not say what it showed"
 		return k, nil
 	}
-	if os.Getenv(campaign.RefreshEnv) == "" || campaign.PlanPath(file) != file { // the directory of a finding stays as it is
+	if os.Getenv(hunt.RefreshEnv) == "" || hunt.PlanPath(file) != file { // the directory of a finding stays as it is
 		return k, nil
 	}
 	err := h.refresh(ctx, x, neighbor, &k)
@@ -81,7 +81,7 @@ func showsOwn(x regression.Plan) bool {
 
 // refresh puts in the place of a plan one that shows what it showed: its variant, or what the test's seeds have. A failed
 // assertion may be another than it showed, and is kept beside a plan that passes.
-func (h *hunt) refresh(ctx context.Context, x regression.Plan, variant *scenarios.Plan, k *campaign.Kept) error {
+func (h *goTest) refresh(ctx context.Context, x regression.Plan, variant *scenarios.Plan, k *hunt.Kept) error {
 	r := x.Repro
 	f, runs, err := h.findAgain(ctx, r.Signature, variant)
 	switch {
@@ -91,17 +91,17 @@ func (h *hunt) refresh(ctx context.Context, x regression.Plan, variant *scenario
 		k.Says += fmt.Sprintf("; a hunt of %d runs does not find it", runs)
 		return nil
 	case f.Reproduced == 0:
-		k.State, k.Says = campaign.Drifted, fmt.Sprintf("%q was seen again, in a run that does not replay", r.Signature)
+		k.State, k.Says = hunt.Drifted, fmt.Sprintf("%q was seen again, in a run that does not replay", r.Signature)
 		return nil
 	}
-	k.State, k.Refreshed, k.Says = campaign.Fails, true, fmt.Sprintf("%s, with another plan; the saved plan: %s", r.Signature, k.Says)
+	k.State, k.Refreshed, k.Says = hunt.Fails, true, fmt.Sprintf("%s, with another plan; the saved plan: %s", r.Signature, k.Says)
 	if verdict.Accepts(h.test.Patterns(), f.Finding) || h.test.Expect != "" {
-		k.State = campaign.Expected
+		k.State = hunt.Expected
 	}
 	if variant != nil {
 		f.Original = cmp.Or(r.Neighbors.Unshrunk(), f.Original)
 	}
-	if x.State != campaign.Drifted && f.Finding.Rule == failedRule {
+	if x.State != hunt.Drifted && f.Finding.Rule == failedRule {
 		file, err := h.test.Keep(ctx, h.pool, *f, "")
 		k.Refreshed, k.Says = false, k.Says+"; it is kept, and the new plan is "+file
 		return err
@@ -110,15 +110,15 @@ func (h *hunt) refresh(ctx context.Context, x regression.Plan, variant *scenario
 }
 
 // findAgain returns the finding of a signature, shrunk, or nil and how many runs did not show it.
-func (h *hunt) findAgain(ctx context.Context, signature string, variant *scenarios.Plan) (*campaign.Found, int, error) {
+func (h *goTest) findAgain(ctx context.Context, signature string, variant *scenarios.Plan) (*hunt.Found, int, error) {
 	if variant != nil {
-		f, err := campaign.TriageUntil(ctx, h.pool, h.scenario, variant, signature, h.shrinkBudget(), defaults.Confirmations)
+		f, err := hunt.TriageUntil(ctx, h.pool, h.scenario, variant, signature, h.shrinkBudget(), defaults.Confirmations)
 		return &f, 0, err
 	}
 	c := h.config(h.efforts())
 	c.Wanted, c.Extra, c.KeepGoing = signature, 0, false // what is accepted is looked for as well
-	summary, found, err := campaign.Hunt(ctx, c)
-	found = slices.DeleteFunc(found, func(f campaign.Found) bool { return !verdict.Pattern(signature).Selects(f.Finding) })
+	summary, found, err := hunt.Hunt(ctx, c)
+	found = slices.DeleteFunc(found, func(f hunt.Found) bool { return !verdict.Pattern(signature).Selects(f.Finding) })
 	if len(found) == 0 {
 		return nil, summary.Runs, err
 	}

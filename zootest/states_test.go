@@ -22,27 +22,27 @@ func racy(p *Process) {
 const withNeighbors = "-zoobreak.no-neighbors=false"
 
 // stateIn asks a test about its one saved plan, as the command does.
-func stateIn(t *testing.T, dir, test, refresh string) campaign.Kept {
+func stateIn(t *testing.T, dir, test, refresh string) hunt.Kept {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "told")
-	t.Setenv(campaign.PlansEnv, file)
-	t.Setenv(campaign.RefreshEnv, refresh)
+	t.Setenv(hunt.PlansEnv, file)
+	t.Setenv(hunt.RefreshEnv, refresh)
 	passed, output := victim(t, dir, test, withNeighbors, "-test.short")
 	require.True(t, passed, output)
-	told, err := campaign.ReadKept(file)
+	told, err := hunt.ReadKept(file)
 	require.NoError(t, err)
 	require.Len(t, told, 1)
 	return told[0]
 }
 
 // rewrite changes the one plan that a test has saved.
-func rewrite(t *testing.T, dir string, change func(r *campaign.Repro)) {
+func rewrite(t *testing.T, dir string, change func(r *hunt.Repro)) {
 	t.Helper()
 	file := files(t, filepath.Join(dir, kept, "*.json"))[0]
-	r, err := campaign.LoadRepro(file)
+	r, err := hunt.LoadRepro(file)
 	require.NoError(t, err)
 	change(r)
-	require.NoError(t, campaign.WriteFile(file, r.JSON()))
+	require.NoError(t, hunt.WriteFile(file, r.JSON()))
 }
 
 // A plan that passes only by its timing is not fixed.
@@ -53,7 +53,7 @@ func TestAPlanThatMissesItsRaceStillFails(t *testing.T) {
 	require.False(t, passed, output)
 	t.Setenv("ZOOTEST_MOVED", "1")
 	k := stateIn(t, dir, "^Racy$", "")
-	require.Equal(t, campaign.Fails, k.State, k.Says)
+	require.Equal(t, hunt.Fails, k.State, k.Says)
 	require.Regexp(t, `the plan itself passes, but its neighbors failed \d+ of \d+ before, and 1 of \d+ now`, k.Says)
 	plan := "-zoobreak.plan=" + k.File
 	passed, output = victim(t, dir, "^Racy$", plan, withNeighbors)
@@ -61,9 +61,9 @@ func TestAPlanThatMissesItsRaceStillFails(t *testing.T) {
 	passed, output = victim(t, dir, "^Racy$", plan, "-zoobreak.no-neighbors")
 	require.True(t, passed, output)
 	k = stateIn(t, dir, "^Racy$", "true")
-	require.Equal(t, campaign.Fails, k.State, k.Says)
+	require.Equal(t, hunt.Fails, k.State, k.Says)
 	require.True(t, k.Refreshed)
-	require.Equal(t, campaign.Fails, stateIn(t, dir, "^Racy$", "").State)
+	require.Equal(t, hunt.Fails, stateIn(t, dir, "^Racy$", "").State)
 }
 
 // What a test expects is no failure of its plan, and a refresh looks for it also behind a plan that seems fixed.
@@ -72,10 +72,10 @@ func TestThePlanOfWhatIsExpected(t *testing.T) {
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Expected$")
 	require.True(t, passed, output)
-	require.Equal(t, campaign.Expected, stateIn(t, dir, "^Expected$", "").State)
-	rewrite(t, dir, func(r *campaign.Repro) { r.Plan.Idle = []int{1} })
+	require.Equal(t, hunt.Expected, stateIn(t, dir, "^Expected$", "").State)
+	rewrite(t, dir, func(r *hunt.Repro) { r.Plan.Idle = []int{1} })
 	k := stateIn(t, dir, "^Expected$", "true")
-	require.Equal(t, campaign.Expected, k.State, k.Says)
+	require.Equal(t, hunt.Expected, k.State, k.Says)
 	require.True(t, k.Refreshed)
 	require.Contains(t, k.Says, "its neighbors failed 0 of 20 now")
 }

@@ -31,19 +31,19 @@ func howToGoOn(f outcome.Finding) string {
 }
 
 // repro returns the finding's plan, with what it takes to build this test again.
-func repro(f campaign.Found) *campaign.Repro {
+func repro(f hunt.Found) *hunt.Repro {
 	f.Tags = buildTags()
 	return f.Repro(thisPackage())
 }
 
 // inFull reports whether a failure is told with all its details, and not on one screen.
-func (h *hunt) inFull() bool { return h.settings.Verbose || testing.Verbose() }
+func (h *goTest) inFull() bool { return h.settings.Verbose || testing.Verbose() }
 
 // printsPlans reports whether the log has the encoded plan of a failure.
-func (h *hunt) printsPlans() bool { return h.inFull() || reportdir.MayBeLost() }
+func (h *goTest) printsPlans() bool { return h.inFull() || reportdir.MayBeLost() }
 
 // tellFailure fails the test, and tells people and machines why. What is expected is only told.
-func (h *hunt) tellFailure(f campaign.Found, plan string) {
+func (h *goTest) tellFailure(f hunt.Found, plan string) {
 	h.t.Helper()
 	f.Command = h.replayCommand(plan).String()
 	var files strings.Builder
@@ -78,7 +78,7 @@ func (h *hunt) tellFailure(f campaign.Found, plan string) {
 }
 
 // placeOf returns the line of a failure, from the directory of the package. Without a call site it is the line that hunts.
-func (h *hunt) placeOf(f reports.Finding) place {
+func (h *goTest) placeOf(f reports.Finding) place {
 	if l := f.Finding.Assertion; l != nil {
 		return place{l.File, l.Number}
 	}
@@ -102,13 +102,13 @@ func isOfLibrary(file string) bool {
 }
 
 // logAt is t.Log as if it were called at a place, where editors then show the text.
-func (h *hunt) logAt(at place, text string) {
+func (h *goTest) logAt(at place, text string) {
 	text = strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n    ")
 	fmt.Fprintf(h.t.Output(), "%s:%d: %s\n", printable.Line(at.file), at.line, text)
 }
 
 // logMatrix logs the results matrix after a failure that is told in full.
-func (h *hunt) logMatrix(s campaign.Summary, reported ...campaign.Found) {
+func (h *goTest) logMatrix(s hunt.Summary, reported ...hunt.Found) {
 	h.t.Helper()
 	if h.inFull() {
 		h.t.Log(verdictCard(s, reported...))
@@ -116,15 +116,15 @@ func (h *hunt) logMatrix(s campaign.Summary, reported ...campaign.Found) {
 }
 
 // attributes are for who reads the output of go test -json.
-func (h *hunt) attributes(all map[string]string) {
+func (h *goTest) attributes(all map[string]string) {
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		h.t.Attr("zoobreak."+name, printable.Line(all[name]))
 	}
 }
 
 // verdictCard is that of some runs, with links to the findings that have a report.
-func verdictCard(s campaign.Summary, reported ...campaign.Found) string {
-	var told []campaign.Told
+func verdictCard(s hunt.Summary, reported ...hunt.Found) string {
+	var told []hunt.Told
 	for _, f := range reported {
 		told = append(told, f.Told())
 	}
@@ -138,9 +138,9 @@ func verdictCard(s campaign.Summary, reported ...campaign.Found) string {
 }
 
 // fail reports the findings of the seeds.
-func (h *hunt) fail(r *regression.Result) {
+func (h *goTest) fail(r *regression.Result) {
 	h.t.Helper()
-	var reported []campaign.Found
+	var reported []hunt.Found
 	for _, f := range r.Findings {
 		line, _ := repro(f.Found).Line()
 		h.tellFailure(f.Found, cmp.Or(f.File, line))
@@ -155,9 +155,9 @@ func (h *hunt) fail(r *regression.Result) {
 		h.tellBeside(f)
 	}
 	switch first := append(reported, r.Others...)[0].Finding; {
-	case h.settings.KeepGoing && r.Seeds.Summary.Stopped == campaign.AtFinding:
+	case h.settings.KeepGoing && r.Seeds.Summary.Stopped == hunt.AtFinding:
 		h.t.Log("The hunt stopped early, because a run stood still, and each such run costs seconds.")
-	case h.settings.KeepGoing && r.Seeds.Summary.Stopped == campaign.AtUndecided:
+	case h.settings.KeepGoing && r.Seeds.Summary.Stopped == hunt.AtUndecided:
 		h.t.Log("The hunt stopped early, because its runs are undecided for one reason.")
 	case h.settings.KeepGoing || h.expects(first):
 	case h.inFull():
@@ -169,7 +169,7 @@ func (h *hunt) fail(r *regression.Result) {
 }
 
 // tellBeside names a finding that gets no report.
-func (h *hunt) tellBeside(f campaign.Found) {
+func (h *goTest) tellBeside(f hunt.Found) {
 	h.t.Helper()
 	label := reports.Finding{Finding: f.Finding}.Label()
 	text := printable.Sprintf("Also found: %s, in seed %v", label, f.Seed)

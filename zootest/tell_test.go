@@ -23,7 +23,7 @@ func TestTheLineOfAFailureReproducesIt(t *testing.T) {
 	line := oneLine.FindStringSubmatch(output)
 	require.NotNil(t, line, output)
 	require.LessOrEqual(t, len(line[1]), 1000)
-	r, err := campaign.ParseLine(line[1])
+	r, err := hunt.ParseLine(line[1])
 	require.NoError(t, err)
 	require.Equal(t, "github.com/zoobreak/zoobreak/zootest", r.Package)
 

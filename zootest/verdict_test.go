@@ -52,8 +52,8 @@ func TestAnAcceptedFindingDoesNotMakeAVacuousHuntPass(t *testing.T) {
 func TestAPlanWhoseFailureIsGoneIsFixedEvenIfItsRunIsVacuous(t *testing.T) {
 	p := scenario("Lazy", World{Clients: 1, Duration: 3 * time.Second}.orDefault(), nil).Draw(1)
 	p.Faults = nil
-	dir := keeping(t, "Lazy-1.json", &campaign.Repro{Version: campaign.ReproVersion, Signature: "test-failed: once", Plan: p})
+	dir := keeping(t, "Lazy-1.json", &hunt.Repro{Version: hunt.ReproVersion, Signature: "test-failed: once", Plan: p})
 	k := stateIn(t, dir, "^Lazy$", "")
 	require.Equal(t, filepath.Join(kept, "Lazy-1.json"), k.File)
-	require.Equal(t, campaign.Fixed, k.State, k.Says)
+	require.Equal(t, hunt.Fixed, k.State, k.Says)
 }

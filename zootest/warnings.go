@@ -17,7 +17,7 @@ import (
 )
 
 // warn prints the warnings that the test does not accept, because the log of a test that passes is shown under -v only.
-func (h *hunt) warn(all ...reports.Warning) {
+func (h *goTest) warn(all ...reports.Warning) {
 	if h.test.Scenario == nil { // not all acceptances are known yet
 		h.pending = append(h.pending, all...)
 		return
@@ -49,7 +49,7 @@ func showWarning(t *testing.T, lines ...string) {
 }
 
 // warnOfFile prints the likely mistakes in the scenario file, if the scenario comes from one.
-func (h *hunt) warnOfFile() {
+func (h *goTest) warnOfFile() {
 	if system := h.scenario.System; system != nil {
 		for _, w := range system.Warnings {
 			h.warn(regression.Warning(warnings.InputSuspect, "scenario file", "in the scenario file: %v", w))
@@ -58,13 +58,13 @@ func (h *hunt) warnOfFile() {
 }
 
 // warnOfStockRuntime is an Option.
-func warnOfStockRuntime(h *hunt) {
+func warnOfStockRuntime(h *goTest) {
 	const text = "Pauses, Kills, Clocks and Slowness are left out under plain go test: run this test with zoobreak test to get them for your clients, or with the setting processes"
 	h.warnOfLostMode("faults of clients", text)
 }
 
 // warnOfLostTierB reports that zoobreak test has fallen back to the stock runtime, if that matters to this test.
-func (h *hunt) warnOfLostTierB() {
+func (h *goTest) warnOfLostTierB() {
 	var w history.Warning
 	if json.Unmarshal([]byte(os.Getenv(self.TierBLostEnv)), &w) == nil && !guest.Exact && h.scenario.HasInProcessGuests() {
 		h.warn(reports.Warning{Warning: w})
@@ -72,7 +72,7 @@ func (h *hunt) warnOfLostTierB() {
 }
 
 // warnOfLostMode keeps the kind under which released tests accept it.
-func (h *hunt) warnOfLostMode(subject, text string) {
+func (h *goTest) warnOfLostMode(subject, text string) {
 	if os.Getenv(self.TierBLostEnv) != "" { // the text advises zoobreak test, which is what runs this test
 		text = "left out on the stock Go runtime: " + subject
 	}

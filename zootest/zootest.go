@@ -94,7 +94,7 @@ func (w World) blueprint(t *testing.T, program func(p *Process), options []Optio
 		b.asProcesses = func() (blueprint, error) { return original.blueprintOfProcesses(t, program, options) }
 	}
 	if hurtsClients := w.Pauses || w.Kills || w.Clocks || w.Slowness; hurtsClients && !guest.Exact && !asProcesses {
-		b.options = append(b.options, warnOfStockRuntime, func(h *hunt) { h.killsLeftOut = w.Kills })
+		b.options = append(b.options, warnOfStockRuntime, func(h *goTest) { h.killsLeftOut = w.Kills })
 	}
 	b.rebuild = func(x settings.Settings) (*scenarios.Scenario, error) {
 		t.Helper()
@@ -111,7 +111,7 @@ func (w World) blueprint(t *testing.T, program func(p *Process), options []Optio
 }
 
 func withProgram(options []Option, program func(p *Process)) []Option {
-	return append(slices.Clip(options), operationsOfProgram, func(h *hunt) { h.program = program })
+	return append(slices.Clip(options), operationsOfProgram, func(h *goTest) { h.program = program })
 }
 
 func (w World) orDefault() World {
@@ -173,7 +173,7 @@ func (b blueprint) hunt(t *testing.T) {
 }
 
 // prepare returns the hunt with its settings. Second is nil for the first hunt of a test.
-func (b blueprint) prepare(t *testing.T, second *secondHunt) (h *hunt) {
+func (b blueprint) prepare(t *testing.T, second *secondHunt) (h *goTest) {
 	t.Helper()
 	err := settings.Request{From: settings.GoTest, Entries: append(sharedEntries(), second.entries()...)}.Fit(func(r settings.Request) (err error) {
 		h, err = b.configured(t, r)
@@ -186,7 +186,7 @@ func (b blueprint) prepare(t *testing.T, second *secondHunt) (h *hunt) {
 	return h
 }
 
-func (h *hunt) carryOut() {
+func (h *goTest) carryOut() {
 	h.t.Helper()
 	h.admit()
 	h.warnOfFile()
@@ -255,8 +255,8 @@ func serve(t *testing.T, s *scenarios.Scenario) {
 	os.Exit(0)
 }
 
-// hunt is one call of Hunt.
-type hunt struct {
+// goTest is one call of Hunt.
+type goTest struct {
 	pending []reports.Warning // that came before the test was complete
 
 	t        *testing.T
@@ -282,7 +282,7 @@ type hunt struct {
 }
 
 // admit fails the test if what is asked for cannot be.
-func (h *hunt) admit() {
+func (h *goTest) admit() {
 	h.t.Helper()
 	if h.t.Failed() {
 		h.t.Fatal("zootest: nothing is hunted: the test has already failed, so every run would fail")
@@ -295,11 +295,11 @@ func (h *hunt) admit() {
 	demandExact(h.t, h.scenario)
 }
 
-func (h *hunt) run() {
+func (h *goTest) run() {
 	h.t.Helper()
 	ctx, cancel := h.beforeDeadline()
 	defer cancel()
-	switch told := os.Getenv(campaign.PlansEnv); {
+	switch told := os.Getenv(hunt.PlansEnv); {
 	case ctx.Err() != nil:
 		h.t.Fatalf("zootest: nothing was run: %s", noTime())
 	case interrupted.Load():
@@ -325,11 +325,11 @@ const (
 	extraRuns  = 30  // after a finding that is not about effects, to find one that is
 )
 
-func (h *hunt) config(e effort) campaign.Config {
+func (h *goTest) config(e effort) hunt.Config {
 	if e.seeds.Only != nil && h.settings.Strategy != "" {
 		h.t.Fatalf("zootest: -zoobreak.strategy: there is only one seed, %v, and nothing to choose", *e.seeds.Only)
 	}
-	c := campaign.Config{
+	c := hunt.Config{
 		Scenarios: []*scenarios.Scenario{h.scenario}, From: e.seeds.First, To: e.seeds.Last, Only: e.seeds.Only, For: e.lasts,
 		Schedule: schedule(h.t), KeepGoing: h.settings.KeepGoing, Shrink: h.shrinkBudget(), ShrinkByCost: h.settings.Shrink == nil,
 		Confirm: defaults.Confirmations, Canary: defaults.CanaryRuns,
@@ -343,7 +343,7 @@ func (h *hunt) config(e effort) campaign.Config {
 }
 
 // cutShort says so, in a line, if a hunt has ended for want of time.
-func cutShort(ctx context.Context, s campaign.Summary) string {
+func cutShort(ctx context.Context, s hunt.Summary) string {
 	if ctx.Err() == nil {
 		return ""
 	}
@@ -359,7 +359,7 @@ const lastWords = 10 * time.Second
 
 // beforeDeadline ends while there is still time to say something: the test binary dies at
 // its deadline without a word about seeds.
-func (h *hunt) beforeDeadline() (context.Context, context.CancelFunc) {
+func (h *goTest) beforeDeadline() (context.Context, context.CancelFunc) {
 	deadline, ok := h.t.Deadline()
 	if !ok {
 		return context.WithCancel(context.Background())

@@ -242,7 +242,7 @@ func TestSubtests(t *testing.T) {
 	require.Contains(t, output, "ME-effect [")
 	require.Contains(t, output, `-run '^Nested$/^a:b_\(it'\''s\)$' github.com/zoobreak/zoobreak/zootest -zoobreak.plan=testdata/zoobreak/Nested-a_b__it_s_-`)
 	require.Len(t, files(t, filepath.Join(dir, "testdata/zoobreak/Nested-a_b__it_s_-*.json")), 1)
-	require.NotEqual(t, findingName("Nested/a<b", campaign.Found{}), findingName("Nested/a>b", campaign.Found{}))
+	require.NotEqual(t, findingName("Nested/a<b", hunt.Found{}), findingName("Nested/a>b", hunt.Found{}))
 }
 
 func TestPatternsMeanOneTest(t *testing.T) {

@@ -65,7 +65,7 @@ func (s *scores) addMistake(folder string, functions []string) error {
 		switch {
 		case errors.Is(err, fs.ErrNotExist): // it was not hunted
 			return nil
-		case err != nil || e.Name() != campaign.FindingFile:
+		case err != nil || e.Name() != hunt.FindingFile:
 			return err
 		}
 		return s.addFinding(filepath.Base(folder), filepath.Dir(file), functions)
@@ -74,7 +74,7 @@ func (s *scores) addMistake(folder string, functions []string) error {
 
 // addFinding counts the first lead of each sign, because a report shows no other.
 func (s *scores) addFinding(mistake, dir string, functions []string) error {
-	f, err := campaign.Open(dir)
+	f, err := hunt.Open(dir)
 	if err != nil {
 		return err
 	}

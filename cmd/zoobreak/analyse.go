@@ -32,7 +32,7 @@ func analyse(c *cobra.Command, dir string, workers int) error {
 	if workers < 1 {
 		return usage("--workers is %d; it must be at least 1", workers)
 	}
-	if _, err := campaign.Open(dir); err != nil { // before anything is built
+	if _, err := hunt.Open(dir); err != nil { // before anything is built
 		return usage("%v", err)
 	}
 	s, err := openSaved(c, dir, workers)
@@ -45,13 +45,13 @@ func analyse(c *cobra.Command, dir string, workers int) error {
 
 // analyse is for the directory of the plan's finding.
 func (s saved) analyse(c *cobra.Command, dir string) error {
-	f, err := campaign.Open(dir)
+	f, err := hunt.Open(dir)
 	if err != nil {
 		return usage("%v", err)
 	}
-	a, err := (&campaign.Subject{Pool: s.pool, Scenario: s.scenario, Around: around(s.plan.Scenario), Plan: s.plan, Finding: f}).Analyse()
+	a, err := (&hunt.Subject{Pool: s.pool, Scenario: s.scenario, Around: around(s.plan.Scenario), Plan: s.plan, Finding: f}).Analyse()
 	if err == nil {
-		err = campaign.SaveAnalysis(dir, a)
+		err = hunt.SaveAnalysis(dir, a)
 	}
 	if err == nil {
 		_, err = render(dir)
@@ -69,7 +69,7 @@ func tellAnalysis(c *cobra.Command, dir string, a *reports.Analysis) error {
 	for _, s := range a.Sentences() {
 		fmt.Fprintln(c.OutOrStdout(), printable.Line(s))
 	}
-	printable.Fprintf(c.OutOrStdout(), "%s\nreport:  %s\n", count(a.Runs, "run"), filepath.Join(dir, campaign.PageFile))
+	printable.Fprintf(c.OutOrStdout(), "%s\nreport:  %s\n", count(a.Runs, "run"), filepath.Join(dir, hunt.PageFile))
 	return nil
 }
 

@@ -18,13 +18,13 @@ import (
 // board is where a hunt leaves word of how far it is, beside its findings, for whoever watches it.
 type board struct {
 	p       *printer // which knows the words for it
-	cfg     campaign.Config
+	cfg     hunt.Config
 	word    reports.Progress
-	summary campaign.Summary
-	found   []campaign.Told
+	summary hunt.Summary
+	found   []hunt.Told
 }
 
-func newBoard(p *printer, cfg campaign.Config) *board {
+func newBoard(p *printer, cfg hunt.Config) *board {
 	b := &board{p: p, cfg: cfg, word: reports.Progress{State: reports.Running, Doing: "Running seeds", Began: p.started, Verdicts: map[string]int{}, Failing: map[string]int{}}}
 	for _, s := range cfg.Scenarios {
 		b.word.Hunted = append(b.word.Hunted, s.Name+": "+s.Summary)
@@ -34,7 +34,7 @@ func newBoard(p *printer, cfg campaign.Config) *board {
 
 // progress writes as often as a person wants to see something new. That it cannot harms nobody: the last
 // word would say why.
-func (b *board) progress(s campaign.Summary) {
+func (b *board) progress(s hunt.Summary) {
 	b.summary = s
 	b.word.Share = min(1, b.share(time.Since(b.word.Began)))
 	if time.Since(b.word.Told) > time.Second/2 {
@@ -47,7 +47,7 @@ func (b *board) closer(f outcome.Finding, nth, of int) {
 	b.write()
 }
 
-func (b *board) end(s campaign.Summary, interrupted bool) error {
+func (b *board) end(s hunt.Summary, interrupted bool) error {
 	b.summary, b.word.State, b.word.Doing = s, reports.Over, ""
 	if interrupted {
 		b.word.State = reports.Interrupted
@@ -70,7 +70,7 @@ func (b *board) write() error {
 		printSummary(&account, w.Speed, s, b.found)
 		w.Account = strings.TrimSpace(account.String())
 	}
-	return ownfiles.WriteFile(file, campaign.Encode(w))
+	return ownfiles.WriteFile(file, hunt.Encode(w))
 }
 
 // share is how much of what was to be run is behind the hunt.

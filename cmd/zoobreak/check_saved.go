@@ -21,9 +21,9 @@ func (r *recorded) readSaved(b []byte) error {
 	if err := (&jsonplace.Decoder{IgnoreCase: true, IgnoreUnknown: true}).Decode(b, o); err != nil {
 		return fmt.Errorf("neither a history in JSON lines nor an outcome: %w", err)
 	}
-	if filepath.Base(r.file) == campaign.OutcomeFile {
+	if filepath.Base(r.file) == hunt.OutcomeFile {
 		var err error
-		if o, err = campaign.LoadOutcome(filepath.Dir(r.file)); err != nil {
+		if o, err = hunt.LoadOutcome(filepath.Dir(r.file)); err != nil {
 			return err
 		}
 	}

@@ -18,7 +18,7 @@ func savedFinding(t *testing.T, args ...string) (dir, finding string) {
 	t.Helper()
 	dir = t.TempDir()
 	require.Equal(t, 1, zoobreakIn(t, dir, append([]string{"hunt", "--out", "out"}, args...)...).code)
-	found, err := filepath.Glob(filepath.Join(dir, "out", "*", campaign.FindingFile))
+	found, err := filepath.Glob(filepath.Join(dir, "out", "*", hunt.FindingFile))
 	require.NoError(t, err)
 	require.NotEmpty(t, found)
 	return dir, filepath.Dir(found[0])
@@ -28,11 +28,11 @@ func savedFinding(t *testing.T, args ...string) (dir, finding string) {
 func TestCheckOfAFindingAppliesTheInvariants(t *testing.T) {
 	t.Parallel()
 	dir, finding := savedFinding(t, slowtest.Size("servers-calm", "servers"), "--bug", "ack-before-sync", "--seeds", "1..1")
-	o, err := campaign.LoadOutcome(finding)
+	o, err := hunt.LoadOutcome(finding)
 	require.NoError(t, err)
 	rule := o.Findings()[0].Rule
 	o.Checks, o.Verdict = nil, outcome.Pass // check must find it in the history
-	require.NoError(t, campaign.SaveOutcome(finding, o))
+	require.NoError(t, hunt.SaveOutcome(finding, o))
 	for _, args := range [][]string{{"check", finding}, {"check", finding, "--model", "invariants"}} {
 		r := zoobreakIn(t, dir, args...)
 		require.Equal(t, 1, r.code, r.out)
@@ -44,13 +44,13 @@ func TestCheckNeverPassesARunThatItCannotJudge(t *testing.T) {
 	t.Parallel()
 	for name, damage := range map[string]func(run string){
 		"an earlier release recorded no end": func(run string) {
-			o, err := campaign.LoadOutcome(run)
+			o, err := hunt.LoadOutcome(run)
 			require.NoError(t, err)
 			o.History.End = nil
-			require.NoError(t, campaign.SaveOutcome(run, o))
+			require.NoError(t, hunt.SaveOutcome(run, o))
 		},
 		"the scenario is unknown": func(run string) {
-			file := filepath.Join(run, campaign.PlanFile)
+			file := filepath.Join(run, hunt.PlanFile)
 			b, err := os.ReadFile(file)
 			require.NoError(t, err)
 			require.NoError(t, os.WriteFile(file, []byte(strings.Replace(string(b), `"calls"`, `"gone"`, 1)), 0o666))

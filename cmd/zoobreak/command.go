@@ -73,7 +73,7 @@ func takesProgramOfPlan(c *cobra.Command) *cobra.Command {
 			_, err := readScenario(words[0])
 			return before, cmp.Or(err, f.unused(c))
 		}
-		p, _, err := campaign.LoadPlan(before[0])
+		p, _, err := hunt.LoadPlan(before[0])
 		if err != nil {
 			return nil, usage("%v", err)
 		}
@@ -156,14 +156,14 @@ func namesScenarios(words []string) bool {
 			ok, _ := path.Match(word, s.Name)
 			return ok
 		}
-		if word == allScenarios || isApache(word) || isScenarioFile(word) || campaign.IsLine(word) || slices.ContainsFunc(everything(), matches) {
+		if word == allScenarios || isApache(word) || isScenarioFile(word) || hunt.IsLine(word) || slices.ContainsFunc(everything(), matches) {
 			return false
 		}
-		info, err := os.Stat(campaign.PlanPath(word))
+		info, err := os.Stat(hunt.PlanPath(word))
 		if err != nil || info.Mode()&0o111 != 0 && info.Size() > 1<<20 { // an executable need not be read
 			return true
 		}
-		_, err = campaign.LoadRepro(word)
+		_, err = hunt.LoadRepro(word)
 		return err != nil
 	})
 }
@@ -309,7 +309,7 @@ func withoutSecrets(arguments []string, m *secret.Mask) []string {
 }
 
 // needsProgram says that a saved plan cannot be run without its programs, if that is so.
-func needsProgram(plan string, p *scenarios.Plan, r *campaign.Record) error {
+func needsProgram(plan string, p *scenarios.Plan, r *hunt.Record) error {
 	switch {
 	case r != nil && len(r.Commands) > 0 && r.Package == "":
 		return usage("%s ran programs, and zoobreak executes no command that a finding stores. Read this one, and run it yourself: %s", plan, r.Command)
@@ -320,7 +320,7 @@ func needsProgram(plan string, p *scenarios.Plan, r *campaign.Record) error {
 }
 
 // changedPrograms says how the programs of a scenario differ from those that a finding ran.
-func changedPrograms(s *scenarios.Scenario, r *campaign.Record) (notes []string) {
+func changedPrograms(s *scenarios.Scenario, r *hunt.Record) (notes []string) {
 	if r == nil || len(r.Commands) == 0 {
 		return nil
 	}

@@ -79,7 +79,7 @@ func contradictionAt(f reports.Finding) (at clock.Instant) {
 }
 
 // reportOf returns the report of a finding for the terminal. Path names the finding or its plan.
-func reportOf(found campaign.Found, path string) reports.Finding {
+func reportOf(found hunt.Found, path string) reports.Finding {
 	found.Arguments = argumentsOf(found)
 	f := found.Report("")
 	addCommands(&f, path)
@@ -88,6 +88,6 @@ func reportOf(found campaign.Found, path string) reports.Finding {
 }
 
 // argumentsOf returns what ends a command that repeats the plan of a finding.
-func argumentsOf(f campaign.Found) []string {
+func argumentsOf(f hunt.Found) []string {
 	return withPrograms(cmdline.Command{}, f.Scenario, f.Outcome).Args
 }

@@ -155,7 +155,7 @@ func printRun(c *cobra.Command, o *outcome.Outcome) error {
 }
 
 // parseShard reads "I/N".
-func parseShard(s string) (shard campaign.Shard, err error) {
+func parseShard(s string) (shard hunt.Shard, err error) {
 	if n, e := fmt.Sscanf(s, "%d/%d", &shard.Index, &shard.Of); n != 2 || e != nil || fmt.Sprintf("%d/%d", shard.Index, shard.Of) != s {
 		return shard, usage("--shard %q is not a shard such as 2/4", s)
 	}

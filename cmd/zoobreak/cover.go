@@ -140,7 +140,7 @@ func printCode(w io.Writer, code *reports.CodeCoverage, branches int) {
 // profile leaves the input of go tool cover next to the hunt's report.
 func (p *printer) profile(tally *codecov.Tally) {
 	file := filepath.Join(p.dir, reports.ProfileFile)
-	if tally != nil && campaign.MakeOut(p.dir) == nil { // writing the report says why the directory cannot be used
+	if tally != nil && hunt.MakeOut(p.dir) == nil { // writing the report says why the directory cannot be used
 		if err := ownfiles.Replace(file, tally.Profile()); err != nil {
 			warnNow(p.c.ErrOrStderr(), warnings.NotSaved, "the coverage profile is not saved: %v", err)
 		}

@@ -56,13 +56,13 @@ func commandsOf(s *scenarios.Scenario) (all []*scenarios.Command) {
 	return all
 }
 
-// huntAndCover is campaign.Hunt. If that finds nothing, it repeats the runs to measure their coverage, and announces that first.
-func (f huntFlags) huntAndCover(ctx context.Context, cfg campaign.Config, announce func(string)) (campaign.Summary, []campaign.Found, error) {
+// huntAndCover is hunt.Hunt. If that finds nothing, it repeats the runs to measure their coverage, and announces that first.
+func (f huntFlags) huntAndCover(ctx context.Context, cfg hunt.Config, announce func(string)) (hunt.Summary, []hunt.Found, error) {
 	if !f.coversProcesses(cfg.Scenarios) {
-		return campaign.Hunt(ctx, cfg)
+		return hunt.Hunt(ctx, cfg)
 	}
 	recorded := cfg.Pool.Lab.RecordSeeds()
-	summary, found, err := campaign.Hunt(ctx, cfg)
+	summary, found, err := hunt.Hunt(ctx, cfg)
 	if err != nil || ctx.Err() != nil || summary.Findings > 0 {
 		return summary, found, err
 	}
@@ -85,7 +85,7 @@ func (f huntFlags) huntAndCover(ctx context.Context, cfg campaign.Config, announ
 func (f huntFlags) measure(ctx context.Context, hunted []*scenarios.Scenario, runs []worker.Request) ([]cover.Result, error) {
 	target, name := f.coverTarget(hunted)
 	dir := filepath.Join(f.out, coverageFolder)
-	if err := campaign.MakeOut(f.out); err != nil {
+	if err := hunt.MakeOut(f.out); err != nil {
 		return nil, err
 	}
 	if err := os.MkdirAll(dir, 0o777); err != nil {

@@ -116,8 +116,8 @@ func (d *examiner) choose(args []string) (chosen []*scenarios.Scenario, err erro
 	if len(args) != 1 {
 		return patients(args)
 	}
-	r, err := campaign.LoadRepro(args[0])
-	if err != nil && campaign.IsLine(args[0]) {
+	r, err := hunt.LoadRepro(args[0])
+	if err != nil && hunt.IsLine(args[0]) {
 		return nil, usage("%v", err)
 	}
 	if err != nil {

@@ -43,7 +43,7 @@ type testPhase string
 const inSetUp, inTest, inTeardown testPhase = "setup", "test", "teardown"
 
 // reportFaultFree fails a test as its framework would, without a plan or a timeline.
-func (t *frameworkTest) reportFaultFree(f campaign.Found) {
+func (t *frameworkTest) reportFaultFree(f hunt.Found) {
 	r := &t.result
 	dir, err := t.save(f, "", t.out)
 	shown := reportOf(f, dir)
@@ -70,7 +70,7 @@ func (t *frameworkTest) reportFaultFree(f campaign.Found) {
 		return
 	}
 	r.Dir = dir
-	r.printf("  Report: %s\n", filepath.Join(t.test.shownPath(dir), campaign.PageFile))
+	r.printf("  Report: %s\n", filepath.Join(t.test.shownPath(dir), hunt.PageFile))
 }
 
 // skipsItself concludes a test whose assumption has failed in each run, or that has failed as expected in any.

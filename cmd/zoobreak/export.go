@@ -28,7 +28,7 @@ For the plan of a built-in scenario, it holds a generated test and the source of
 }
 
 func exportTest(c *cobra.Command, path, dir string) error {
-	if r, err := campaign.ReproOf(path); err == nil && ofProgram(r) {
+	if r, err := hunt.ReproOf(path); err == nil && ofProgram(r) {
 		return usage("%s is the plan of a program, which no Go module can hold; to keep it as a test: %s", path, keepCommand(path))
 	}
 	if r, err := builtIn(path); err != nil || r != nil {
@@ -51,12 +51,12 @@ func exportTest(c *cobra.Command, path, dir string) error {
 }
 
 // builtIn returns what is known of a plan for a built-in scenario; of any other, nothing.
-func builtIn(path string) (*campaign.Repro, error) {
+func builtIn(path string) (*hunt.Repro, error) {
 	err := besidePlan(path)
 	if err != nil {
 		return nil, err
 	}
-	r, err := campaign.LoadRepro(path)
+	r, err := hunt.LoadRepro(path)
 	if err != nil {
 		return nil, err
 	}
@@ -67,20 +67,20 @@ func builtIn(path string) (*campaign.Repro, error) {
 	if s.HasInProcessGuests() && slices.ContainsFunc(r.Plan.Faults, fault.Clause.NeedsOwnClient) {
 		return nil, fmt.Errorf("%s: it pauses or kills clients of %s or changes their clocks, which plain go test cannot do", path, s.Name)
 	}
-	if _, record, err := campaign.LoadPlan(path); err != nil || record == nil {
+	if _, record, err := hunt.LoadPlan(path); err != nil || record == nil {
 		return r, err
 	} else if r.Signature == "" { // what a hunt keeps is beside the plan
 		r.Rule, r.Class, r.Signature, r.Tier, r.Go, r.Zoobreak = record.Finding.Rule, record.Finding.Class, record.Finding.Signature, record.Tier, record.Go, record.Zoobreak
 		r.Engine = record.Engine
-		if o, err := campaign.LoadOutcome(filepath.Dir(campaign.PlanPath(path))); err == nil {
-			r.Digest, r.Fired = o.Digest, campaign.Fired(o)
+		if o, err := hunt.LoadOutcome(filepath.Dir(hunt.PlanPath(path))); err == nil {
+			r.Digest, r.Fired = o.Digest, hunt.Fired(o)
 		}
 	}
 	return r, nil
 }
 
 // scenarioText is the file that the plan's scenario came from, if it did from one.
-func scenarioText(r *campaign.Repro) []byte {
+func scenarioText(r *hunt.Repro) []byte {
 	s, err := find(r.Plan.Scenario)
 	if err != nil {
 		return nil
@@ -89,7 +89,7 @@ func scenarioText(r *campaign.Repro) []byte {
 	return d.text
 }
 
-func toldExport(c *cobra.Command, r *campaign.Repro, dir string) error {
+func toldExport(c *cobra.Command, r *hunt.Repro, dir string) error {
 	if asJSON(c) {
 		return printJSON(c, map[string]any{"type": "export", "dir": dir, "test": r.Plan.Scenario})
 	}

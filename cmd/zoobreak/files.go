@@ -107,8 +107,8 @@ func fromFiles() (all []*scenarios.Scenario) {
 
 // besidePlan reads the scenario that is kept beside a plan, if there is one.
 func besidePlan(path string) error {
-	file := filepath.Join(filepath.Dir(campaign.PlanPath(path)), scenarioFile)
-	if _, err := os.Stat(file); err != nil || campaign.IsLine(path) {
+	file := filepath.Join(filepath.Dir(hunt.PlanPath(path)), scenarioFile)
+	if _, err := os.Stat(file); err != nil || hunt.IsLine(path) {
 		return nil
 	}
 	if hasPrograms(file) {
@@ -146,7 +146,7 @@ func source(s *scenarios.Scenario) (described, bool) {
 // keepScenario writes the scenario of a finding into its directory, if it came from a file and has no commands.
 func keepScenario(s *scenarios.Scenario, dir string) error {
 	if d, ok := source(s); ok && !d.runsPrograms() {
-		return campaign.WriteFile(filepath.Join(dir, scenarioFile), d.text)
+		return hunt.WriteFile(filepath.Join(dir, scenarioFile), d.text)
 	}
 	return nil
 }

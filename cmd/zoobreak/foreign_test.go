@@ -18,7 +18,7 @@ import (
 
 // makeForeign copies a saved plan as the other architecture might have saved it.
 func makeForeign(t *testing.T, from, to string) {
-	r, err := campaign.LoadRepro(from)
+	r, err := hunt.LoadRepro(from)
 	require.NoError(t, err)
 	require.Equal(t, runtime.GOARCH, engine.ArchitectureOf(r.Plan.Architecture))
 	r.Plan.Architecture, r.Digest = testimage.Other, "0123456789abcdef"

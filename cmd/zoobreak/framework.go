@@ -129,9 +129,9 @@ func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 	if isReal() {
 		return cmp.Or(t.runReal(plans), error(&t.result))
 	}
-	var config func() (campaign.Config, error)
+	var config func() (hunt.Config, error)
 	if t.set.Seeds != settings.NoSeeds || len(plans) == 0 && t.runsAtLeastOnce() {
-		config = func() (campaign.Config, error) { return t.configOfSeeds(args) }
+		config = func() (hunt.Config, error) { return t.configOfSeeds(args) }
 		t.sequence.Neighbors.Exact.BeforeHunt = true
 	}
 	return cmp.Or(t.runSequence(ctx, plans, config), error(&t.result))
@@ -144,7 +144,7 @@ func (t *frameworkTest) runsAtLeastOnce() bool {
 }
 
 // configOfSeeds replaces the runner's pool with that of the hunt, which takes over the worker of the saved plans if it can.
-func (t *frameworkTest) configOfSeeds(args []string) (cfg campaign.Config, err error) {
+func (t *frameworkTest) configOfSeeds(args []string) (cfg hunt.Config, err error) {
 	if _, err := t.runner.scenarioFor(t.runner.program.clients); err != nil { // a plan may have had another number of clients
 		return cfg, err
 	}
@@ -226,11 +226,11 @@ func (t *frameworkTest) describe(s *scenarios.Scenario) error {
 	if t.set.NoNeighbors {
 		x.Neighbors.When = neighbors.Never
 	}
-	x.PlanFile = func(_ campaign.Found, r *campaign.Repro) string {
+	x.PlanFile = func(_ hunt.Found, r *hunt.Repro) string {
 		return filepath.Join(t.test.folders[0], r.FileName())
 	}
 	x.Hunt, x.Progress = t.huntWithProgress, func(line string) { t.progress.set("%s", line) }
-	expired, err := x.AcceptStanding(campaign.Acceptances)
+	expired, err := x.AcceptStanding(hunt.Acceptances)
 	if err != nil {
 		return usage("%v", err)
 	}

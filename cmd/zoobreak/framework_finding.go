@@ -20,7 +20,7 @@ import (
 )
 
 // report saves a finding under out, and adds it to the result. The first one decides the test. Plan is empty if none was kept.
-func (t *frameworkTest) report(f campaign.Found, plan, out string) {
+func (t *frameworkTest) report(f hunt.Found, plan, out string) {
 	r := &t.result
 	dir, err := t.save(f, plan, out)
 	line, tooLong := f.Repro("").Line()
@@ -50,8 +50,8 @@ func (t *frameworkTest) report(f campaign.Found, plan, out string) {
 	}
 }
 
-func (t *frameworkTest) save(f campaign.Found, plan, out string) (string, error) {
-	if err := campaign.MakeOut(t.out); err != nil {
+func (t *frameworkTest) save(f hunt.Found, plan, out string) (string, error) {
+	if err := hunt.MakeOut(t.out); err != nil {
 		return "", err
 	}
 	f.Test, f.Command = t.test.name, t.replayCommand(cmp.Or(plan, filepath.Join(out, f.Name())))
@@ -64,12 +64,12 @@ func (t *frameworkTest) replayCommand(plan string) string {
 }
 
 // oneScreen returns the report of a finding with one command. The others would repeat the whole command line of the program.
-func (t *frameworkTest) oneScreen(f campaign.Found, plan, dir string) reports.Finding {
+func (t *frameworkTest) oneScreen(f hunt.Found, plan, dir string) reports.Finding {
 	shown := reportOf(f, plan)
 	shown.Commands, shown.Dir, shown.Files = nil, t.test.shownPath(dir), nil
 	shown.Command = cmp.Or(t.replayCommand(plan), shown.Command)
 	if dir != "" {
-		shown.Commands = []reports.Detail{{Label: "Report", Text: filepath.Join(shown.Dir, campaign.PageFile)}}
+		shown.Commands = []reports.Detail{{Label: "Report", Text: filepath.Join(shown.Dir, hunt.PageFile)}}
 	}
 	if t.result.Verdict == "" && within(t.test.folders[0], plan) {
 		shown.Commands = append(shown.Commands, reports.Detail{Label: "Plan", Text: "kept in " + t.test.shownPath(t.test.folders[0]) + "; commit it"})

@@ -42,9 +42,9 @@ func (t *frameworkTest) watchLifeline(stop func()) {
 }
 
 // runSequence runs the plans and the seeds. A test that is stopped reports its finding, and without one it has no verdict.
-func (t *frameworkTest) runSequence(ctx context.Context, plans []string, config func() (campaign.Config, error)) error {
+func (t *frameworkTest) runSequence(ctx context.Context, plans []string, config func() (hunt.Config, error)) error {
 	open := t.sequence.Open
-	t.sequence.Open = func(r *campaign.Repro) (*scenarios.Scenario, *worker.Pool, error) {
+	t.sequence.Open = func(r *hunt.Repro) (*scenarios.Scenario, *worker.Pool, error) {
 		s, pool, err := open(r)
 		if err == nil {
 			context.AfterFunc(ctx, pool.Interrupt)

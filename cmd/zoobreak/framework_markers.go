@@ -17,7 +17,7 @@ const pytestWarningMarker = "pytest warns: "
 const retryMarker = "the test passes on a retry: "
 
 // readMarkers turns them into warnings, and keeps a pass from listing them as the user's assertions.
-func (t *frameworkTest) readMarkers(s campaign.Summary) {
+func (t *frameworkTest) readMarkers(s hunt.Summary) {
 	for _, a := range s.Declared.Assertions() {
 		text, warns := strings.CutPrefix(a.Name, warningMarker)
 		if !warns {

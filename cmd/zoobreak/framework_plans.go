@@ -52,21 +52,21 @@ func (t *frameworkTest) showPlan(p regression.Plan) error {
 	switch {
 	case p.Err != nil:
 		return internal(p.Err)
-	case p.State == campaign.Unreadable:
+	case p.State == hunt.Unreadable:
 		return usage("the plan %s is unreadable: %s", file, p.Says)
 	case p.Decides:
 		if p.Found.Plan != p.Repro.Plan {
 			p.Found.Notes = append(p.Found.Notes, p.Note)
 		}
 		t.report(p.Found, p.File, outOfPlan(t.out, p.File))
-	case p.State == campaign.Drifted:
+	case p.State == hunt.Drifted:
 		t.result.warn(warnings.PlanUntested, filepath.Base(file), "the plan %s has drifted, and tests nothing: %s", file, p.Says)
 	case p.State == engine.Foreign:
 		t.foreignPlans++
 		t.result.printf("%s: %s: %s\n", file, p.State, p.Says)
-	case p.State != campaign.Fails:
+	case p.State != hunt.Fails:
 		t.passedPlans++
-		if t.set.Verbose || t.set.Seeds == settings.NoSeeds || p.State != campaign.Fixed { // otherwise the headline counts it
+		if t.set.Verbose || t.set.Seeds == settings.NoSeeds || p.State != hunt.Fixed { // otherwise the headline counts it
 			t.result.printf("%s: %s: %s\n", file, p.State, strings.Join(append([]string{p.Says}, p.Excused()...), ". "))
 		}
 	}
@@ -76,7 +76,7 @@ func (t *frameworkTest) showPlan(p regression.Plan) error {
 
 // outOfPlan keeps the reports of saved plans apart, since two may have one signature.
 func outOfPlan(out, file string) string {
-	if campaign.IsLine(file) {
+	if hunt.IsLine(file) {
 		file = "line"
 	}
 	return filepath.Join(out, "plans", strings.TrimSuffix(filepath.Base(file), filepath.Ext(file)))

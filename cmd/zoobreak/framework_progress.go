@@ -59,19 +59,19 @@ func (p *testProgress) announce(text string) {
 	}
 }
 
-// huntWithProgress is campaign.Hunt.
-func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Config) (campaign.Summary, []campaign.Found, error) {
+// huntWithProgress is hunt.Hunt.
+func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg hunt.Config) (hunt.Summary, []hunt.Found, error) {
 	context.AfterFunc(ctx, cfg.Pool.Interrupt)
 	status, shrunk := newSearchStatus(cfg, t.test.framework), ""
 	t.progress.follow(status.String)
-	cfg.Listen.Progress = func(s campaign.Summary) {
+	cfg.Listen.Progress = func(s hunt.Summary) {
 		status.update(s)
 		if why := status.takeUnshared(); why != "" {
 			t.progress.announce(why)
 		}
 	}
 	cfg.AfterSeeds = func(step string) { t.progress.set("%s", step) }
-	cfg.Finished = func(f campaign.Found) {
+	cfg.Finished = func(f hunt.Found) {
 		t.progress.follow(status.String)
 		if cfg.KeepGoing && t.fails(f) { // otherwise another finding may be reported in its place
 			t.announce(f)
@@ -79,7 +79,7 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Confi
 	}
 	var announced *outcome.Outcome // the other findings of a run are mostly symptoms of its first
 	keepPlan := cfg.Listen.Seen
-	cfg.Listen.Seen = func(f campaign.Found) {
+	cfg.Listen.Seen = func(f hunt.Found) {
 		keepPlan(f)
 		if ctx.Err() != nil { // the result follows at once
 			return
@@ -100,12 +100,12 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg campaign.Confi
 	return t.huntAndCover(ctx, cfg, func(text string) { t.progress.set("%s", text) })
 }
 
-func (t *frameworkTest) fails(f campaign.Found) bool {
+func (t *frameworkTest) fails(f hunt.Found) bool {
 	return !t.sequence.Expects(f.Finding) && !slices.Contains(t.sequence.Tolerated, f.Finding.Rule)
 }
 
 // announce writes the report of a finding as it is now, because shrinking and the rest of the hunt can take minutes.
-func (t *frameworkTest) announce(f campaign.Found) {
+func (t *frameworkTest) announce(f hunt.Found) {
 	t.hasFinding.Store(true)
 	dir, err := t.save(f, "", t.out)
 	if err != nil { // saving the shrunk finding reports why

@@ -92,7 +92,7 @@ func (t *frameworkTest) realReplayOf(file string) (*realrun.Replay, error) {
 	}
 	t.progress.set("%s, in real time", filepath.Base(outOfPlan("", file)))
 	t.result.Plans++
-	r, err := campaign.ReproOf(file)
+	r, err := hunt.ReproOf(file)
 	if err != nil {
 		return nil, usage("the plan %s is unreadable: %v", t.test.shownPath(file), err)
 	}

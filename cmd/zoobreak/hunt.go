@@ -84,7 +84,7 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 			if len(f.test.folders) > 0 {
 				return runTest(c, args, f)
 			}
-			return hunt(c, args, f)
+			return runHunt(c, args, f)
 		},
 	}
 	c.Flags().StringArrayVar(&f.bugs, "bug", nil, "enable the server bug with this `name`; repeatable; list bugs names them")
@@ -98,8 +98,8 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 	return takesPlans(takesProgram(c), &f.test)
 }
 
-func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, err error) {
-	cfg = campaign.Config{Scenarios: hunted, For: f.set.For, Bugs: f.bugs, KeepGoing: f.set.KeepGoing, Confirm: defaults.Confirmations, Shrink: f.shrinkRuns(), Canary: defaults.CanaryRuns, From: 1}
+func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg hunt.Config, err error) {
+	cfg = hunt.Config{Scenarios: hunted, For: f.set.For, Bugs: f.bugs, KeepGoing: f.set.KeepGoing, Confirm: defaults.Confirmations, Shrink: f.shrinkRuns(), Canary: defaults.CanaryRuns, From: 1}
 	for _, s := range cfg.Scenarios {
 		if err := s.AdmitBugs(f.bugs); err != nil && s.Test == nil { // a test says so itself
 			return cfg, usage("%v", err)
@@ -132,7 +132,7 @@ func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg campaign.Config, er
 }
 
 // prepare returns the campaign that the command line asks for, with its workers, and the test that is hunted, if one is.
-func (f *huntFlags) prepare(c *cobra.Command, args []string) (cfg campaign.Config, test *usertest.Test, err error) {
+func (f *huntFlags) prepare(c *cobra.Command, args []string) (cfg hunt.Config, test *usertest.Test, err error) {
 	if err := errors.Join(f.canWrite("--result", f.result), f.canWrite("--junit", f.junit)); err != nil {
 		return cfg, nil, usage("%v", err)
 	}
@@ -186,7 +186,7 @@ func (f huntFlags) canWrite(flag, file string) error {
 	}
 	dir := filepath.Dir(file)
 	if within(dir, f.out) && !exists(dir) {
-		campaign.MakeOut(f.out) // which makes the file's directory too; if that fails the probe says so
+		hunt.MakeOut(f.out) // which makes the file's directory too; if that fails the probe says so
 	}
 	if info, err := os.Stat(file); err == nil && info.IsDir() {
 		return fmt.Errorf("%s: %s is a directory", flag, file)
@@ -209,9 +209,9 @@ func within(dir, path string) bool {
 }
 
 // begin returns the result of a hunt that has run nothing yet.
-func (f huntFlags) begin(cfg campaign.Config, test *usertest.Test) (r *campaign.Result, err error) {
+func (f huntFlags) begin(cfg hunt.Config, test *usertest.Test) (r *hunt.Result, err error) {
 	v := self.Version()
-	r = campaign.Begin(cfg, v.Version, v.Revision)
+	r = hunt.Begin(cfg, v.Version, v.Revision)
 	if test != nil && f.result != "" {
 		r.Program.Source, err = test.Source()
 	}
@@ -219,20 +219,20 @@ func (f huntFlags) begin(cfg campaign.Config, test *usertest.Test) (r *campaign.
 }
 
 // listener shows a hunt's runs and findings as they come, and adds the findings to its result.
-func (p *printer) listener(ctx context.Context, b *board, result *campaign.Result, tour bool) campaign.Listener {
-	return campaign.Listener{
+func (p *printer) listener(ctx context.Context, b *board, result *hunt.Result, tour bool) hunt.Listener {
+	return hunt.Listener{
 		Run: p.run, Closer: b.closer, Shrinking: p.shrinking(0), Undecided: p.undecided,
-		Progress: func(s campaign.Summary) {
+		Progress: func(s hunt.Summary) {
 			p.progress(s)
 			b.progress(s)
 		},
-		Seen: func(x campaign.Found) {
+		Seen: func(x hunt.Found) {
 			p.saveAsSeen(x)
 			if !tour { // the tour has shown a finding already
 				p.seen(x)
 			}
 		},
-		Finding: func(x campaign.Found) error {
+		Finding: func(x hunt.Found) error {
 			result.Tell(x, p.dir)
 			b.found = append(b.found, x.Told())
 			p.hurried = ctx.Err() != nil
@@ -245,7 +245,7 @@ func (p *printer) listener(ctx context.Context, b *board, result *campaign.Resul
 // collected every few milliseconds, and a higher GOGC would multiply that of a long one.
 const ballastSize = 24 << 20
 
-func hunt(c *cobra.Command, args []string, f huntFlags) error {
+func runHunt(c *cobra.Command, args []string, f huntFlags) error {
 	defer runtime.KeepAlive(make([]byte, ballastSize))
 	f.all = slices.Contains(args, allScenarios)
 	cfg, test, err := f.prepare(c, args)
@@ -261,7 +261,7 @@ func hunt(c *cobra.Command, args []string, f huntFlags) error {
 		return internal(err)
 	}
 	cfg.From = cfg.Journal.From
-	accepted, expired, err := campaign.ReadAcceptances(campaign.Acceptances, time.Now())
+	accepted, expired, err := hunt.ReadAcceptances(hunt.Acceptances, time.Now())
 	if err != nil {
 		return usage("%v", err)
 	}

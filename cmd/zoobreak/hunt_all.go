@@ -45,7 +45,7 @@ func (f huntFlags) choose(args []string) ([]*scenarios.Scenario, *usertest.Test,
 	return all, nil, err
 }
 
-func budgetOf(cfg campaign.Config) string {
+func budgetOf(cfg hunt.Config) string {
 	if cfg.For > 0 {
 		return fmt.Sprint("for ", cfg.For)
 	}

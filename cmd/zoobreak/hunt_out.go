@@ -38,7 +38,7 @@ func checkOut(out string) error {
 }
 
 // showUnsaved prints all of a finding that could not be saved, with a command that needs no file.
-func (p *printer) showUnsaved(f campaign.Found) {
+func (p *printer) showUnsaved(f hunt.Found) {
 	w := p.out
 	if p.json {
 		w = p.c.ErrOrStderr()

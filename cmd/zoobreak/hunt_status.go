@@ -18,7 +18,7 @@ const longWait = 10 * time.Second
 
 // searchStatus describes the search of a hunt at any moment, also in the middle of a seed.
 type searchStatus struct {
-	config  campaign.Config
+	config  hunt.Config
 	setting string // that limits the hunt's time
 	began   time.Time
 
@@ -29,13 +29,13 @@ type searchStatus struct {
 	toldUnshared    bool
 }
 
-func newSearchStatus(c campaign.Config, f framework) *searchStatus {
+func newSearchStatus(c hunt.Config, f framework) *searchStatus {
 	setting := map[framework]string{"": "--for", "junit": "-Dzoobreak.for", "pytest": "--zoobreak-for"}[f]
 	return &searchStatus{config: c, setting: setting, began: time.Now()}
 }
 
 // update is called after each seed. The estimate leaves out the first run, which has costs that no other repeats.
-func (s *searchStatus) update(summary campaign.Summary) (estimate string) {
+func (s *searchStatus) update(summary hunt.Summary) (estimate string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.seeds, s.findings = summary.Runs, summary.Findings
@@ -81,7 +81,7 @@ func (s *searchStatus) takeUnshared() string {
 }
 
 // sighting describes a finding that has not been shrunk. Dir has its report, or is empty.
-func sighting(f campaign.Found, dir string) string {
+func sighting(f hunt.Found, dir string) string {
 	shown := reports.Finding{Outcome: f.Outcome, Finding: f.Finding}
 	text := fmt.Sprintf("seed %v fails", f.Seed)
 	if frames := framesOf(shown); len(frames) > 0 {
@@ -89,7 +89,7 @@ func sighting(f campaign.Found, dir string) string {
 	}
 	text += ": " + shown.Heading()
 	if dir != "" {
-		text += "; its report so far is " + filepath.Join(dir, campaign.PageFile)
+		text += "; its report so far is " + filepath.Join(dir, hunt.PageFile)
 	}
 	return text
 }

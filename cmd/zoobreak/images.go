@@ -82,7 +82,7 @@ func suggestWorkload(w io.Writer, s *scenarios.Scenario) {
 }
 
 // changedImages says how the images of a scenario differ from those that a finding ran.
-func changedImages(s *scenarios.Scenario, r *campaign.Record) (notes []string) {
+func changedImages(s *scenarios.Scenario, r *hunt.Record) (notes []string) {
 	now := s.System.Digests()
 	for _, name := range slices.Sorted(maps.Keys(r.Images)) {
 		if then := r.Images[name]; now[name] != "" && now[name] != then {

@@ -35,10 +35,10 @@ does. It reads one command per line; "help" lists them. Given a plan, it runs th
 
 // inspected is the finding in a directory, or the one that a plan shows.
 func inspected(c *cobra.Command, path string) (f reports.Finding, err error) {
-	if info, err := os.Stat(path); campaign.IsLine(path) || err == nil && !info.IsDir() {
+	if info, err := os.Stat(path); hunt.IsLine(path) || err == nil && !info.IsDir() {
 		return findingOfPlan(c, path)
 	}
-	if f, err = campaign.Open(filepath.Clean(path)); err != nil {
+	if f, err = hunt.Open(filepath.Clean(path)); err != nil {
 		return f, usage("%v", err)
 	}
 	return f, nil
@@ -58,7 +58,7 @@ func findingOfPlan(c *cobra.Command, path string) (f reports.Finding, err error)
 	if len(o.Findings()) == 0 {
 		return f, exit{exitNothing, "the plan does not fail: there is nothing to inspect"}
 	}
-	found := campaign.Seen(s.scenario, s.plan, o, campaign.Telling(o.Findings()))
+	found := hunt.Seen(s.scenario, s.plan, o, hunt.Telling(o.Findings()))
 	return found.Report(withPrograms(replayOf(path, s.scenario.Tier()), s.scenario, found.Outcome).String()), nil
 }
 

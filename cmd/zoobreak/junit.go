@@ -20,7 +20,7 @@ import (
 
 // saveJUnit writes what a hunt has found for continuous integration: a suite for each scenario, and in
 // it a test for each check.
-func saveJUnit(file, out string, all []*scenarios.Scenario, summary campaign.Summary, found []campaign.Found) error {
+func saveJUnit(file, out string, all []*scenarios.Scenario, summary hunt.Summary, found []hunt.Found) error {
 	var suites []export.Suite
 	for _, s := range all {
 		suites = append(suites, suite(s, out, summary, found))
@@ -33,7 +33,7 @@ func saveJUnit(file, out string, all []*scenarios.Scenario, summary campaign.Sum
 }
 
 // suite follows the verdict on the scenario: it has a failure or an error exactly if that is no pass.
-func suite(s *scenarios.Scenario, out string, summary campaign.Summary, found []campaign.Found) export.Suite {
+func suite(s *scenarios.Scenario, out string, summary hunt.Summary, found []hunt.Found) export.Suite {
 	x := export.Suite{Name: s.Name}
 	for _, c := range s.Checkers {
 		t := export.Test{Name: c.Name()}
@@ -71,7 +71,7 @@ func suite(s *scenarios.Scenario, out string, summary campaign.Summary, found []
 	return x
 }
 
-func addFinding(x *export.Suite, f campaign.Found, out string) {
+func addFinding(x *export.Suite, f hunt.Found, out string) {
 	i := slices.IndexFunc(x.Tests, func(t export.Test) bool { return t.Name == f.Finding.Checker })
 	if i < 0 { // a checker of every run, and not of this scenario
 		i, x.Tests = len(x.Tests), append(x.Tests, export.Test{Name: f.Finding.Checker})
@@ -80,12 +80,12 @@ func addFinding(x *export.Suite, f campaign.Found, out string) {
 }
 
 // verdictTest reports a verdict that no finding of the suite accounts for.
-func verdictTest(v verdict.Verdict, summary campaign.Summary) export.Test {
+func verdictTest(v verdict.Verdict, summary hunt.Summary) export.Test {
 	t := export.Test{Name: "verdict", Error: v.Explain(false)}
 	if v.Status == verdict.Fail {
 		return t
 	}
-	if v.Reasons[0].Cause == verdict.Incomplete && summary.Stopped == campaign.AtFinding && summary.Verdict().Status == verdict.Fail {
+	if v.Reasons[0].Cause == verdict.Incomplete && summary.Stopped == hunt.AtFinding && summary.Verdict().Status == verdict.Fail {
 		return export.Test{Name: t.Name, Skipped: t.Error} // another suite has the failure
 	}
 	t.Error = "no verdict: " + t.Error
@@ -97,7 +97,7 @@ func verdictTest(v verdict.Verdict, summary campaign.Summary) export.Test {
 
 // addScope makes the suite of real processes say what the terminal says: every check that ran is a test, and what was not
 // checked is a skipped one.
-func addScope(x *export.Suite, summary campaign.Summary) {
+func addScope(x *export.Suite, summary hunt.Summary) {
 	for _, name := range slices.Sorted(maps.Keys(summary.Examined)) {
 		if summary.Examined[name] > 0 && !slices.ContainsFunc(x.Tests, func(t export.Test) bool { return t.Name == name }) {
 			x.Tests = append(x.Tests, export.Test{Name: name})

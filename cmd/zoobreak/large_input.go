@@ -72,8 +72,8 @@ func inputsOf(c *cobra.Command, args []string) (files []string) {
 		}
 	}
 	for _, file := range files {
-		if filepath.Base(file) == campaign.OutcomeFile {
-			files = append(files, filepath.Join(filepath.Dir(file), campaign.HistoryFile))
+		if filepath.Base(file) == hunt.OutcomeFile {
+			files = append(files, filepath.Join(filepath.Dir(file), hunt.HistoryFile))
 		}
 	}
 	return files

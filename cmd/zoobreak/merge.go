@@ -57,7 +57,7 @@ func merge(c *cobra.Command, files []string, result, out string) error {
 }
 
 // renderCopies writes the reports of gathered findings again, because their commands name the shard's directory.
-func renderCopies(c *cobra.Command, found []campaign.Told, out string) {
+func renderCopies(c *cobra.Command, found []hunt.Told, out string) {
 	for _, f := range found {
 		if f.Out != out { // it could not be copied, which was reported
 			continue
@@ -68,9 +68,9 @@ func renderCopies(c *cobra.Command, found []campaign.Told, out string) {
 	}
 }
 
-func mergeFiles(files []string) (all *campaign.Result, err error) {
+func mergeFiles(files []string) (all *hunt.Result, err error) {
 	for _, file := range files {
-		r, err := campaign.LoadResult(file)
+		r, err := hunt.LoadResult(file)
 		if err != nil {
 			return nil, usage("%v", err)
 		}
@@ -78,8 +78,8 @@ func mergeFiles(files []string) (all *campaign.Result, err error) {
 			all = r
 			continue
 		}
-		all, err = campaign.Merge(all, r)
-		var mismatch *campaign.MismatchError
+		all, err = hunt.Merge(all, r)
+		var mismatch *hunt.MismatchError
 		switch {
 		case errors.As(err, &mismatch):
 			return nil, exit{exitInternal, fmt.Sprintf("%s: %v", file, err)}
@@ -90,11 +90,11 @@ func mergeFiles(files []string) (all *campaign.Result, err error) {
 	return all, nil
 }
 
-func effort(s campaign.Summary, files int) string {
+func effort(s hunt.Summary, files int) string {
 	return fmt.Sprintf("%s from %s, %v of running, %s", regression.Extent(s), count(files, "file"), time.Duration(s.WallNS).Round(time.Millisecond), count(s.Findings, "distinct finding"))
 }
 
-func printMerged(c *cobra.Command, s campaign.Summary, found []campaign.Told) error {
+func printMerged(c *cobra.Command, s hunt.Summary, found []hunt.Told) error {
 	for _, f := range found {
 		if err := printJSON(c, lineOf(f, f.Dir)); err != nil {
 			return err

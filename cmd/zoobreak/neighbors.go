@@ -20,7 +20,7 @@ func neighborOptions(c *cobra.Command, s *scenarios.Scenario, path string, when 
 		when = neighbors.Never
 	}
 	name := filepath.Base(path)
-	if campaign.IsLine(path) {
+	if hunt.IsLine(path) {
 		name = s.Name
 	}
 	status := newStatusLine()
@@ -47,15 +47,15 @@ func huntOf(s *scenarios.Scenario, plan string) cmdline.Command {
 }
 
 // replayWithNeighbors runs the plan in a new process, and if it passes its neighbors. One that fails becomes the plan.
-func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayFlags) (campaign.Classified, *neighbors.Evidence, error) {
-	r, err := campaign.ReproOf(path)
+func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayFlags) (hunt.Classified, *neighbors.Evidence, error) {
+	r, err := hunt.ReproOf(path)
 	if err != nil {
-		return campaign.Classified{}, nil, usage("%v", err)
+		return hunt.Classified{}, nil, usage("%v", err)
 	}
 	o, done := neighborOptions(c, s.scenario, path, neighbors.IfSaved)
 	o.Effort = neighbors.OfReplay
 	var standing regression.Test
-	_, _ = standing.AcceptStanding(campaign.Acceptances) // a broken file is no reason to refuse a replay
+	_, _ = standing.AcceptStanding(hunt.Acceptances) // a broken file is no reason to refuse a replay
 	o.Accepted = append(standing.Patterns(), expectations([]*scenarios.Scenario{s.scenario})...)
 	o.Exact = neighbors.Exact{Fresh: true, History: true, Trace: flags.trace || flags.out != "", Until: flags.until}
 	x, err := r.Check(c.Context(), s.pool, o)
@@ -78,14 +78,14 @@ func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayF
 
 // neighborsLine is the JSON line that follows the run of a replay whose neighbors were run.
 type neighborsLine struct {
-	Type  string         `json:"type"`
-	State campaign.State `json:"state"`
-	Says  string         `json:"says"`
+	Type  string     `json:"type"`
+	State hunt.State `json:"state"`
+	Says  string     `json:"says"`
 	*neighbors.Evidence
 }
 
 // printEvidence ends the output of a replay. If a neighbor fails, a note has said so already.
-func printEvidence(c *cobra.Command, x campaign.Classified, e *neighbors.Evidence) (err error) {
+func printEvidence(c *cobra.Command, x hunt.Classified, e *neighbors.Evidence) (err error) {
 	switch {
 	case e == nil:
 	case asJSON(c):

@@ -20,7 +20,7 @@ import (
 )
 
 // overviewOf is the report of a campaign, with the figures as the terminal shows them.
-func overviewOf(p campaign.Program, speed string, s campaign.Summary, found []campaign.Told) *reports.Campaign {
+func overviewOf(p hunt.Program, speed string, s hunt.Summary, found []hunt.Told) *reports.Campaign {
 	var account strings.Builder
 	printAccount(&account, speed, s, found)
 	o := s.Overview(p, found)
@@ -31,7 +31,7 @@ func overviewOf(p campaign.Program, speed string, s campaign.Summary, found []ca
 // leaveOverview writes the report of a campaign, data first, and says where to read on. If that fails the verdict
 // stands: a clean hunt in a directory that cannot be written is still clean.
 func leaveOverview(c *cobra.Command, dir string, o *reports.Campaign) {
-	err := campaign.SaveOverview(dir, o)
+	err := hunt.SaveOverview(dir, o)
 	if err == nil {
 		err = renderOverview(dir, o)
 	}
@@ -42,14 +42,14 @@ func leaveOverview(c *cobra.Command, dir string, o *reports.Campaign) {
 	case len(o.Findings) == 0 || o.Findings[0].Absent:
 		printable.Fprintf(c.OutOrStdout(), "\nreport:  %s\n", file)
 	default:
-		printable.Fprintf(c.OutOrStdout(), "\nfirst finding:  %s\nwhole hunt:     %s\nin a browser:   %s\n", filepath.Join(dir, o.Findings[0].Dir, campaign.PageFile), file, zoobreak("ui", cmdline.Path(dir)))
+		printable.Fprintf(c.OutOrStdout(), "\nfirst finding:  %s\nwhole hunt:     %s\nin a browser:   %s\n", filepath.Join(dir, o.Findings[0].Dir, hunt.PageFile), file, zoobreak("ui", cmdline.Path(dir)))
 	}
 }
 
 // renderOverview writes the page, with its plots in it.
 func renderOverview(dir string, o *reports.Campaign) (err error) {
 	for i, f := range o.Findings {
-		o.Findings[i].Absent = !exists(filepath.Join(dir, f.Dir, campaign.PageFile))
+		o.Findings[i].Absent = !exists(filepath.Join(dir, f.Dir, hunt.PageFile))
 	}
 	var p page.Plots
 	if p.SVG, err = plots.Campaign(o, plots.Inline); err != nil {
@@ -68,7 +68,7 @@ func renderOverview(dir string, o *reports.Campaign) (err error) {
 // reportCampaign writes the page again, and each plot as files. A hunt does without those, which take longer than
 // a short one.
 func reportCampaign(c *cobra.Command, dir string) error {
-	o, err := campaign.OpenOverview(dir)
+	o, err := hunt.OpenOverview(dir)
 	if err == nil {
 		err = renderOverview(dir, o)
 	}

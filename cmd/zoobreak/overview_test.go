@@ -38,7 +38,7 @@ func TestAHuntInABrowser(t *testing.T) {
 	}
 	r := zoobreak(t, "hunt", "naive-b07", "servers", "--strategy", "swarm,guided", "--seeds", seeds, "--keep-going", "--out", out)
 	require.Equal(t, 1, r.code, r.err)
-	c, err := campaign.OpenOverview(out)
+	c, err := hunt.OpenOverview(out)
 	require.NoError(t, err)
 	require.Len(t, c.Strategies, 2)
 	found := c.Findings[0]

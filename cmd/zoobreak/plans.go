@@ -80,7 +80,7 @@ For a Go test, --refresh also searches its seeds for the same failure.`,
 type keptLine struct {
 	Type    string `json:"type"`
 	Package string `json:"package"`
-	campaign.Kept
+	hunt.Kept
 	planFailure
 }
 
@@ -130,10 +130,10 @@ func exitWithPlans(all []keptLine) error {
 // keeper is a package, and those of its saved plans that one build of its tests can run.
 type keeper struct {
 	dir, path string
-	files     []string          // below dir
-	repros    []*campaign.Repro // of each file; nil if it is unreadable
-	tags      []string          // with which the tests of these plans are built
-	env       []string          // more variables for those tests
+	files     []string      // below dir
+	repros    []*hunt.Repro // of each file; nil if it is unreadable
+	tags      []string      // with which the tests of these plans are built
+	env       []string      // more variables for those tests
 }
 
 func withPlans(patterns []string) (all []keeper, err error) {
@@ -167,10 +167,10 @@ func withPlans(patterns []string) (all []keeper, err error) {
 
 // keepersOf groups the saved plans of a package by their build tags.
 func keepersOf(dir, path string) (all []keeper) {
-	files, _ := campaign.PlansIn(filepath.Join(dir, campaign.KeptDir)) // without it there are none
+	files, _ := hunt.PlansIn(filepath.Join(dir, hunt.KeptDir)) // without it there are none
 	for _, f := range files {
-		file, k := filepath.Join(campaign.KeptDir, filepath.Base(f)), keeper{dir: dir, path: path}
-		r, err := campaign.LoadRepro(f)
+		file, k := filepath.Join(hunt.KeptDir, filepath.Base(f)), keeper{dir: dir, path: path}
+		r, err := hunt.LoadRepro(f)
 		if err == nil {
 			k.tags = r.Tags
 		}
@@ -197,20 +197,20 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 	if err != nil {
 		return nil, err
 	}
-	test.Env = slices.Concat(test.Environ(), k.env, []string{campaign.PlansEnv + "=" + file})
+	test.Env = slices.Concat(test.Environ(), k.env, []string{hunt.PlansEnv + "=" + file})
 	if unavailable != nil {
 		warnOfFallBack(unavailable)
 		test.Env = append(test.Env, tierBLostVariable(unavailable))
 	}
 	if refresh {
-		test.Env = append(test.Env, campaign.RefreshEnv+"=true")
+		test.Env = append(test.Env, hunt.RefreshEnv+"=true")
 	}
 	out, err := lifeline.CombinedOutput(test)
 	var failed *exec.ExitError
 	if err != nil && !errors.As(err, &failed) {
 		return nil, usage("%v", err)
 	}
-	told, wrong := campaign.ReadKept(file)
+	told, wrong := hunt.ReadKept(file)
 	if wrong != nil {
 		return nil, internal(wrong)
 	}
@@ -224,9 +224,9 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 	}
 	var all []keptLine
 	for _, f := range k.files {
-		at := slices.IndexFunc(told, func(t campaign.Kept) bool { return t.File == f })
+		at := slices.IndexFunc(told, func(t hunt.Kept) bool { return t.File == f })
 		if at < 0 {
-			told, at = append(told, campaign.Kept{File: f, State: campaign.Unreadable, Says: untold}), len(told)
+			told, at = append(told, hunt.Kept{File: f, State: hunt.Unreadable, Says: untold}), len(told)
 		}
 		all = append(all, keptLine{Type: "plan", Package: k.path, Kept: told[at]})
 	}
@@ -237,8 +237,8 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 // available: tier A may stall where tier B does not, and would call a fixed plan failing. If it is wanted and not available,
 // the error says why.
 func (k keeper) needsTierB() (needs bool, unavailable error) {
-	ofTierB := slices.DeleteFunc(slices.Clone(k.repros), func(r *campaign.Repro) bool { return r == nil || tier(r.Tier) != tierB })
-	if slices.ContainsFunc(ofTierB, (*campaign.Repro).NeedsTierB) {
+	ofTierB := slices.DeleteFunc(slices.Clone(k.repros), func(r *hunt.Repro) bool { return r == nil || tier(r.Tier) != tierB })
+	if slices.ContainsFunc(ofTierB, (*hunt.Repro).NeedsTierB) {
 		return true, nil
 	}
 	if len(ofTierB) == 0 || tier(os.Getenv(tierEnv)) == tierA {
@@ -264,7 +264,7 @@ func (k keeper) pattern() string {
 
 func printKept(c *cobra.Command, all []keptLine) {
 	w := tabwriter.NewWriter(c.OutOrStdout(), 0, 0, 2, ' ', 0)
-	counts := map[campaign.State]int{}
+	counts := map[hunt.State]int{}
 	for _, l := range all {
 		says := l.Says
 		if l.Refreshed {
@@ -279,5 +279,5 @@ func printKept(c *cobra.Command, all []keptLine) {
 		foreign = fmt.Sprintf(", %d foreign", n)
 	}
 	fmt.Fprintf(c.OutOrStdout(), "%s: %d fail, %d expected, %d fixed, %d drifted, %d unreadable%s\n", count(len(all), "plan"),
-		counts[campaign.Fails], counts[campaign.Expected], counts[campaign.Fixed], counts[campaign.Drifted], counts[campaign.Unreadable], foreign)
+		counts[hunt.Fails], counts[hunt.Expected], counts[hunt.Fixed], counts[hunt.Drifted], counts[hunt.Unreadable], foreign)
 }

@@ -67,7 +67,7 @@ func (f *plansFlags) runFolders(c *cobra.Command, folders []string) error {
 	}
 	defer f.closePool()
 	t := f.testOf(s)
-	if _, err := t.AcceptStanding(campaign.Acceptances); err != nil {
+	if _, err := t.AcceptStanding(hunt.Acceptances); err != nil {
 		return usage("%v", err)
 	}
 	var all []keptLine
@@ -104,7 +104,7 @@ func (f *plansFlags) addTo(c *cobra.Command, folders []string) error {
 		return usage("--add needs one folder, as in: plans %s --add FINDING", defaultPlans)
 	}
 	for _, finding := range f.add {
-		r, err := campaign.ReproOf(finding)
+		r, err := hunt.ReproOf(finding)
 		if err != nil {
 			return usage("--add: %v", err)
 		}
@@ -140,7 +140,7 @@ func (f *plansFlags) scenarioFor(clients int) (*scenarios.Scenario, error) {
 func (f *plansFlags) testOf(s *scenarios.Scenario) *regression.Test {
 	t := &regression.Test{
 		Scenario: s, Tolerated: expectations([]*scenarios.Scenario{s}), Open: f.open,
-		Repro: func(found campaign.Found) *campaign.Repro { return found.Repro("") },
+		Repro: func(found hunt.Found) *hunt.Repro { return found.Repro("") },
 	}
 	for _, pattern := range settingsOf(s).Accept {
 		t.Accepted = append(t.Accepted, regression.Acceptance{Rule: pattern})
@@ -155,13 +155,13 @@ func (f *plansFlags) runPlan(c *cobra.Command, t *regression.Test, file string) 
 	defer done()
 	p := t.Examine(c.Context(), file, nil, neighbors.Always)
 	l := keptLine{Type: "plan", Kept: p.Kept}
-	if p.State == campaign.Unreadable {
+	if p.State == hunt.Unreadable {
 		return l, internal(p.Err)
 	}
 	if note := changedInputs(p.Repro, p.Exact); note != "" {
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s: %s\n", file, note)
 	}
-	if p.State != campaign.Fails {
+	if p.State != hunt.Fails {
 		return l, nil
 	}
 	l.Drifted = p.Found.Plan != p.Repro.Plan
@@ -173,8 +173,8 @@ func (f *plansFlags) runPlan(c *cobra.Command, t *regression.Test, file string) 
 
 // update rewrites the file of a failing plan, if the user has asked for that. With --refresh, a neighbor that fails takes the
 // place of a plan that passes. Both --refresh and --add measure the neighbors of a plan that has no rate.
-func (f *plansFlags) update(c *cobra.Command, t *regression.Test, l *keptLine, r *campaign.Repro, found campaign.Found) error {
-	isFinding := filepath.Base(campaign.PlanPath(l.File)) == campaign.PlanFile
+func (f *plansFlags) update(c *cobra.Command, t *regression.Test, l *keptLine, r *hunt.Repro, found hunt.Found) error {
+	isFinding := filepath.Base(hunt.PlanPath(l.File)) == hunt.PlanFile
 	if isFinding || !f.refresh && !slices.Contains(f.added, l.File) {
 		return nil
 	}
@@ -216,7 +216,7 @@ func (f *plansFlags) closePool() {
 	}
 }
 
-func (f *plansFlags) open(r *campaign.Repro) (*scenarios.Scenario, *worker.Pool, error) {
+func (f *plansFlags) open(r *hunt.Repro) (*scenarios.Scenario, *worker.Pool, error) {
 	s, err := f.scenarioFor(r.Plan.Clients)
 	switch {
 	case err != nil:
@@ -235,9 +235,9 @@ func (f *plansFlags) open(r *campaign.Repro) (*scenarios.Scenario, *worker.Pool,
 }
 
 // saveFailure saves the finding of a plan with its reports.
-func (f *plansFlags) saveFailure(l *keptLine, found campaign.Found, pool *worker.Pool) (err error) {
+func (f *plansFlags) saveFailure(l *keptLine, found hunt.Found, pool *worker.Pool) (err error) {
 	found.FindCause(pool)
-	if err := campaign.MakeOut(f.out); err != nil {
+	if err := hunt.MakeOut(f.out); err != nil {
 		return err
 	}
 	if l.Dir, err = publish(found, outOfPlan(f.out, l.File), false); err != nil {
@@ -292,9 +292,9 @@ func savePlansJUnit(file string, all []keptLine) error {
 // needsItsProgram says so if a folder that was given without "--" has the plans of a program.
 func needsItsProgram(folders []string) error {
 	for _, folder := range folders {
-		files, _ := campaign.PlansIn(folder) // it may be a pattern of packages
+		files, _ := hunt.PlansIn(folder) // it may be a pattern of packages
 		for _, file := range files {
-			if r, err := campaign.ReproOf(file); err == nil && ofProgram(r) {
+			if r, err := hunt.ReproOf(file); err == nil && ofProgram(r) {
 				return usage("%s is the plan of a program; give that, or its scenario file, after \"--\"", file)
 			}
 		}
@@ -303,7 +303,7 @@ func needsItsProgram(folders []string) error {
 }
 
 // ofProgram reports whether a plan needs a program or a scenario file after "--".
-func ofProgram(r *campaign.Repro) bool {
+func ofProgram(r *hunt.Repro) bool {
 	builtIn := isApache(r.Plan.Scenario) || slices.ContainsFunc(builtInScenarios(), func(s *scenarios.Scenario) bool { return s.Name == r.Plan.Scenario })
 	return r.Package == "" && !builtIn && (r.Tier == processTier || r.Plan.Scenario == programScenario)
 }

@@ -23,7 +23,7 @@ import (
 // Scenarios may share a folder. But the plans of a scenario that was renamed must not stop running unnoticed. So a plan is
 // left out only if its scenario is known to exist, or if this scenario has plans here too.
 func (f *plansFlags) plansOf(s *scenarios.Scenario, folder string) (files []string, notes []reports.Warning, err error) {
-	files, err = campaign.PlansIn(folder)
+	files, err = hunt.PlansIn(folder)
 	if errors.Is(err, fs.ErrNotExist) && isProposedFolder(folder) {
 		return nil, []reports.Warning{regression.Warning(warnings.PlanUntested, folder, "%s does not exist yet; a finding's \"%s\" command creates it", folder, toKeep)}, nil
 	}
@@ -32,7 +32,7 @@ func (f *plansFlags) plansOf(s *scenarios.Scenario, folder string) (files []stri
 	}
 	plans := map[string][]string{} // by scenario
 	for _, file := range files {
-		if r, err := campaign.ReproOf(file); err == nil {
+		if r, err := hunt.ReproOf(file); err == nil {
 			owner := f.ownerOf(r.Plan, s)
 			plans[owner] = append(plans[owner], file)
 		}

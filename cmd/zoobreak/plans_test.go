@@ -17,7 +17,7 @@ const halfway = `package a
 import ("os"; "testing")
 
 func TestA(t *testing.T) {
-	os.WriteFile(os.Getenv("` + campaign.PlansEnv + `"), []byte("{\"file\": \"testdata/zoobreak/TestA-1.json\", \"state\": \"fixed\"}\n"), 0o666)
+	os.WriteFile(os.Getenv("` + hunt.PlansEnv + `"), []byte("{\"file\": \"testdata/zoobreak/TestA-1.json\", \"state\": \"fixed\"}\n"), 0o666)
 	_, limited := t.Deadline()
 	t.Fatal("out of luck; a deadline:", limited)
 }
@@ -27,9 +27,9 @@ func TestPlansShowsWhyATestDidNotGetToAll(t *testing.T) {
 	slowtest.Mark(t)
 	t.Setenv("GOWORK", "off")
 	dir := t.TempDir()
-	require.NoError(t, os.MkdirAll(filepath.Join(dir, campaign.KeptDir), 0o777))
+	require.NoError(t, os.MkdirAll(filepath.Join(dir, hunt.KeptDir), 0o777))
 	for name, text := range map[string]string{
-		"go.mod": "module example.org/a\n", "a_test.go": halfway, campaign.KeptDir + "/TestA-1.json": "{}", campaign.KeptDir + "/TestA-2.json": "{}",
+		"go.mod": "module example.org/a\n", "a_test.go": halfway, hunt.KeptDir + "/TestA-1.json": "{}", hunt.KeptDir + "/TestA-2.json": "{}",
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666))
 	}

@@ -84,7 +84,7 @@ type player struct {
 }
 
 func (p *player) program() play.Program {
-	return play.Program{Run: p.run, Telling: campaign.Telling, Save: p.save}
+	return play.Program{Run: p.run, Telling: hunt.Telling, Save: p.save}
 }
 
 func (p *player) run(plan *scenarios.Plan) (*outcome.Outcome, error) {
@@ -96,7 +96,7 @@ func (p *player) save(plan *scenarios.Plan, o *outcome.Outcome, broken *outcome.
 	name := "play-" + p.scenario.Name
 	if p.report = ""; broken == nil {
 		file := filepath.Join(p.out, p.freeName(name, ".json", plan))
-		if err := campaign.MakeOut(p.out); err != nil {
+		if err := hunt.MakeOut(p.out); err != nil {
 			return "", err
 		}
 		again := replayOf(file, p.scenario.Tier())
@@ -105,13 +105,13 @@ func (p *player) save(plan *scenarios.Plan, o *outcome.Outcome, broken *outcome.
 		}
 		return again.String(), ownfiles.Replace(file, plan.JSON())
 	}
-	found := campaign.Seen(p.scenario, plan, o, *broken)
+	found := hunt.Seen(p.scenario, plan, o, *broken)
 	name = p.freeName(name+"-"+found.ID(), "", plan)
 	if err := found.SaveAs(p.out, name); err != nil {
 		return "", err
 	}
 	dir := filepath.Join(p.out, name)
-	p.report = "../" + filepath.Base(dir) + "/" + campaign.PageFile
+	p.report = "../" + filepath.Base(dir) + "/" + hunt.PageFile
 	if err := keepScenario(p.scenario, dir); err != nil {
 		return "", err
 	}
@@ -130,7 +130,7 @@ func (p *player) freeName(stem, extension string, plan *scenarios.Plan) string {
 
 // holdsPlan ignores what saving adds to a plan.
 func holdsPlan(path string, plan *scenarios.Plan) bool {
-	old, _, err := campaign.LoadPlan(path)
+	old, _, err := hunt.LoadPlan(path)
 	if err != nil {
 		return false
 	}

@@ -28,7 +28,7 @@ import (
 type printer struct {
 	toldStart     bool
 	toldUnchecked bool
-	config        campaign.Config
+	config        hunt.Config
 
 	c         *cobra.Command
 	out       io.Writer
@@ -48,7 +48,7 @@ type printer struct {
 	err       error
 }
 
-func (p *printer) begin(cfg campaign.Config) {
+func (p *printer) begin(cfg hunt.Config) {
 	p.config = cfg
 	if p.json {
 		return
@@ -88,15 +88,15 @@ func determinism(all []*scenarios.Scenario) string {
 }
 
 // accepts says what is no failure here, by the file that tests have too.
-func (p *printer) accepts(accepted, expired []campaign.Acceptance) {
+func (p *printer) accepts(accepted, expired []hunt.Acceptance) {
 	if p.json {
 		return
 	}
 	for _, a := range accepted {
-		printable.Fprintf(p.out, "%s accepts %s: %s\n", campaign.Acceptances, a.Rule, a.Reason)
+		printable.Fprintf(p.out, "%s accepts %s: %s\n", hunt.Acceptances, a.Rule, a.Reason)
 	}
 	for _, a := range expired {
-		printable.Fprintf(p.out, "%s no longer accepts %s: that expired on %s\n", campaign.Acceptances, a.Rule, a.Until)
+		printable.Fprintf(p.out, "%s no longer accepts %s: that expired on %s\n", hunt.Acceptances, a.Rule, a.Until)
 	}
 }
 
@@ -116,7 +116,7 @@ func (p *printer) run(o *outcome.Outcome) {
 }
 
 // awaitFirstSeed shows progress until endWait is called, because one seed of real processes can take minutes.
-func (p *printer) awaitFirstSeed(cfg campaign.Config) {
+func (p *printer) awaitFirstSeed(cfg hunt.Config) {
 	p.search = newSearchStatus(cfg, "")
 	p.endWait = atGrowingIntervals(longWait, func() {
 		if !p.json {
@@ -125,7 +125,7 @@ func (p *printer) awaitFirstSeed(cfg campaign.Config) {
 	})
 }
 
-func (p *printer) progress(s campaign.Summary) {
+func (p *printer) progress(s hunt.Summary) {
 	if p.json || p.status == nil || p.search == nil {
 		return
 	}
@@ -148,7 +148,7 @@ func (p *printer) step(text string) {
 }
 
 // seen prints a finding at once. Its message follows when it has been shrunk, which changes the times.
-func (p *printer) seen(f campaign.Found) {
+func (p *printer) seen(f hunt.Found) {
 	if !p.json {
 		p.clearProgress()
 		printable.Fprintf(p.out, "found in %s, seed %v: %s\n", f.Scenario.Name, f.Seed, reports.Finding{Finding: f.Finding}.Label())
@@ -170,7 +170,7 @@ func (p *printer) undecided(o *outcome.Outcome) {
 
 // saveAsSeen saves a finding before it is shrunk, so that it outlives a hunt that is killed. If that fails, saving the
 // shrunk finding reports why.
-func (p *printer) saveAsSeen(f campaign.Found) {
+func (p *printer) saveAsSeen(f hunt.Found) {
 	if f.Plan != nil && !f.SavedIn(p.dir) {
 		f.Notes = []string{"It was saved as it was found; zoobreak shrink makes it smaller."}
 		dir, err := p.saved.publish(f, p.dir, false)
@@ -182,7 +182,7 @@ func (p *printer) saveAsSeen(f campaign.Found) {
 }
 
 // saveFinished replaces what saveAsSeen has written while the hunt goes on. Saving the finding at the end reports any error.
-func (p *printer) saveFinished(f campaign.Found) {
+func (p *printer) saveFinished(f hunt.Found) {
 	if p.test != nil {
 		f.Tags = p.test.Tags
 	}
@@ -212,7 +212,7 @@ func (p *printer) clearProgress() {
 	}
 }
 
-func (p *printer) speed(s campaign.Summary, d time.Duration) string {
+func (p *printer) speed(s hunt.Summary, d time.Duration) string {
 	sec := max(d.Seconds(), 1e-3)
 	return fmt.Sprintf("%s in %.1fs (%.0f/s), %.0f events/s, %.0f checked client operations/s, %.0f virtual seconds/s, %s",
 		count(s.Runs, "run"), sec, float64(s.Runs)/sec, float64(s.Events)/sec, float64(s.Ops)/sec, float64(s.VirtualNS)/1e9/sec, count(s.Findings, "distinct finding"))
@@ -234,7 +234,7 @@ type findingLine struct {
 	Line       int           `json:"line,omitempty"`
 }
 
-func lineOf(f campaign.Told, dir string) findingLine {
+func lineOf(f hunt.Told, dir string) findingLine {
 	return findingLine{
 		Type: "finding", Scenario: f.Scenario, Seed: f.Seed.String(), Checker: f.Finding.Checker, Rule: f.Finding.Rule,
 		Class: f.Finding.Class, Signature: f.Finding.Signature, Reproduced: f.Reproduced, Of: f.Of, Dir: dir,
@@ -242,14 +242,14 @@ func lineOf(f campaign.Told, dir string) findingLine {
 }
 
 // locatedLineOf is lineOf with the line of the user's code, if the finding has one.
-func locatedLineOf(f campaign.Found, dir string) findingLine {
+func locatedLineOf(f hunt.Found, dir string) findingLine {
 	l := lineOf(f.Told(), dir)
 	l.File, l.Line = f.Report("").Line()
 	return l
 }
 
 // finding saves a finding first and then shows it.
-func (p *printer) finding(f campaign.Found) error {
+func (p *printer) finding(f hunt.Found) error {
 	if p.test != nil {
 		f.Tags = p.test.Tags
 	}
@@ -268,7 +268,7 @@ func (p *printer) finding(f campaign.Found) error {
 }
 
 // show prints the first finding on one screen, and names the others. A verbose hunt prints all in full.
-func (p *printer) show(f campaign.Found, dir string) (err error) {
+func (p *printer) show(f hunt.Found, dir string) (err error) {
 	if p.inFull && !p.verbose {
 		_, err = printable.Fprintf(p.out, "also: %s\n", reports.Finding{Finding: f.Finding}.Heading())
 		return err
@@ -289,7 +289,7 @@ func (p *printer) show(f campaign.Found, dir string) (err error) {
 }
 
 // inOneLine is the plan of a finding for a log, or why that would not do.
-func inOneLine(f campaign.Found) string {
+func inOneLine(f hunt.Found) string {
 	if d, fromFile := source(f.Scenario); fromFile && !d.runsPrograms() {
 		return "none, because the scenario is a file; keep the directory"
 	}
@@ -303,24 +303,24 @@ func inOneLine(f campaign.Found) string {
 // summaryLine is the last JSON line of a hunt.
 type summaryLine struct {
 	Type string `json:"type"`
-	campaign.Summary
+	hunt.Summary
 	Decision verdict.Verdict `json:"decision"`
 	// RunsByPurpose counts all requests of the workers, so it depends on their number. A merge has none.
 	RunsByPurpose map[string]int `json:"runs_by_purpose,omitempty"`
 }
 
-func lineOfSummary(s campaign.Summary) summaryLine {
+func lineOfSummary(s hunt.Summary) summaryLine {
 	return summaryLine{Type: "summary", Summary: s, Decision: s.Verdict()}
 }
 
-func told(found []campaign.Found) (all []campaign.Told) {
+func told(found []hunt.Found) (all []hunt.Told) {
 	for _, f := range found {
 		all = append(all, f.Told())
 	}
 	return all
 }
 
-func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, interrupted bool) {
+func (p *printer) end(s hunt.Summary, found []hunt.Told, taught group, interrupted bool) {
 	activity := p.config.Pool.Lab.Activity()
 	if p.json {
 		line := lineOfSummary(s)
@@ -356,7 +356,7 @@ func (p *printer) end(s campaign.Summary, found []campaign.Told, taught group, i
 }
 
 // pass prints what a test would.
-func (p *printer) pass(s campaign.Summary) {
+func (p *printer) pass(s hunt.Summary) {
 	test := &regression.Test{Advice: framework("").advice()}
 	for _, pattern := range p.config.Accept {
 		test.Accepted = append(test.Accepted, regression.Acceptance{Rule: pattern})
@@ -371,7 +371,7 @@ func (p *printer) pass(s campaign.Summary) {
 }
 
 // overview leaves the report of the campaign.
-func (p *printer) overview(program campaign.Program, s campaign.Summary, found []campaign.Told, taught group, interrupted bool) {
+func (p *printer) overview(program hunt.Program, s hunt.Summary, found []hunt.Told, taught group, interrupted bool) {
 	o := overviewOf(program, p.speed(s, time.Duration(s.WallNS)), s, found)
 	o.Planted = taught.entries()
 	if interrupted {

@@ -15,10 +15,10 @@ import (
 )
 
 // saveFound writes a finding's directory, its data before anything is rendered from it.
-func saveFound(f campaign.Found, out string) (dir string, err error) { return publish(f, out, true) }
+func saveFound(f hunt.Found, out string) (dir string, err error) { return publish(f, out, true) }
 
 // publish is saveFound, with or without the files of the plots, which take longest.
-func publish(f campaign.Found, out string, withPlots bool) (dir string, err error) {
+func publish(f hunt.Found, out string, withPlots bool) (dir string, err error) {
 	return new(publisher).publish(f, out, withPlots)
 }
 
@@ -36,7 +36,7 @@ type savedRun struct {
 	opened  reports.Finding // as it was read from there
 }
 
-func (p *publisher) publish(f campaign.Found, out string, withPlots bool) (dir string, err error) {
+func (p *publisher) publish(f hunt.Found, out string, withPlots bool) (dir string, err error) {
 	dir = filepath.Join(out, f.Name())
 	f.Package, f.Arguments = packageOf(f.Scenario), argumentsOf(f)
 	if len(f.Arguments) > 0 && (f.Command == "" || f.Test == "") { // a framework's test keeps its own command
@@ -54,7 +54,7 @@ func (p *publisher) publish(f campaign.Found, out string, withPlots bool) (dir s
 		if err := cmp.Or(keepScenario(f.Scenario, staged), saveOutput(f.Outcome, staged)); err != nil {
 			return err
 		}
-		r.history, _ = os.Stat(filepath.Join(staged, campaign.HistoryFile)) // a worker that crashes leaves none
+		r.history, _ = os.Stat(filepath.Join(staged, hunt.HistoryFile)) // a worker that crashes leaves none
 		r.opened, unrendered = renderReports(staged, r.dir, plotsIf(withPlots, reportdir.Plots))
 		return nil
 	})
@@ -65,10 +65,10 @@ func (p *publisher) publish(f campaign.Found, out string, withPlots bool) (dir s
 }
 
 // share writes the directory of another finding of the run. It fails on a file system without hard links.
-func (r savedRun) share(f campaign.Found, out string, withPlots bool) error {
+func (r savedRun) share(f hunt.Found, out string, withPlots bool) error {
 	f.LinksRun = true
 	_, err := f.Publish(out, func(staged string) error {
-		opened, err := campaign.Open(staged)
+		opened, err := hunt.Open(staged)
 		if err := cmp.Or(err, keepScenario(f.Scenario, staged), r.linkInto(staged)); err != nil {
 			return err
 		}
@@ -83,7 +83,7 @@ func (r savedRun) linkInto(dir string) error {
 	if err := reportdir.LinkRun(r.dir, dir); err != nil {
 		return err
 	}
-	now, err := os.Stat(filepath.Join(r.dir, campaign.HistoryFile))
+	now, err := os.Stat(filepath.Join(r.dir, hunt.HistoryFile))
 	if err == nil && !(os.SameFile(now, r.history) && now.ModTime().Equal(r.history.ModTime())) {
 		return errors.New("another hunt has replaced " + r.dir)
 	}

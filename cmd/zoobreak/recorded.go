@@ -83,7 +83,7 @@ func (r *recorded) parse() (err error) {
 }
 
 func (r *recorded) isSaved() bool {
-	return filepath.Base(r.file) == campaign.OutcomeFile || isOtherJSON(r.text)
+	return filepath.Base(r.file) == hunt.OutcomeFile || isOtherJSON(r.text)
 }
 
 // isOtherJSON reports whether a text begins with a JSON object that is no operation of Jepsen's.
@@ -94,7 +94,7 @@ func isOtherJSON(text []byte) bool {
 }
 
 // historyFiles are the files of a directory that hold its history, the most complete first.
-var historyFiles = []string{campaign.OutcomeFile, "history.edn", "history.json", "history.jsonl", "history.txt", "jepsen.log"}
+var historyFiles = []string{hunt.OutcomeFile, "history.edn", "history.json", "history.jsonl", "history.txt", "jepsen.log"}
 
 // historyPath finds the history in the directory of a finding, a run or a Jepsen test. In Jepsen's store, the link
 // "latest" leads to the last test. Other paths are returned unchanged.

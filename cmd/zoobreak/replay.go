@@ -67,7 +67,7 @@ It exits with 1 if the plan's finding shows, and otherwise with 2. Without a pla
 // saved is a plan from a file, with what it needs to be run.
 type saved struct {
 	plan     *scenarios.Plan
-	record   *campaign.Record // nil: there is no finding beside it
+	record   *hunt.Record // nil: there is no finding beside it
 	scenario *scenarios.Scenario
 	test     *usertest.Test // that the scenario stands for; nil: none
 	pool     *worker.Pool
@@ -96,7 +96,7 @@ func openSaved(c *cobra.Command, path string, workers int) (s saved, err error) 
 		return s, err
 	}
 	if err := s.scenario.Admit(s.plan); err != nil {
-		return s, usage("%v", campaign.Refused(path, err))
+		return s, usage("%v", hunt.Refused(path, err))
 	}
 	s.pool, err = newPool(workers)
 	return s, err
@@ -160,7 +160,7 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 		return internal(err)
 	}
 	if x.State == engine.Foreign {
-		return exitWith(campaign.Kept{State: x.State, Says: x.Says}.Result())
+		return exitWith(hunt.Kept{State: x.State, Says: x.Says}.Result())
 	}
 	if r := s.record; r != nil && r.Inputs == nil && r.Exact && r.Mismatches == 0 && flags.until == 0 && x.Note == "" && (!settingsOf(s.scenario).Apache || len(r.Commands) > 0) && r.Digest != o.Digest && !r.Edited(s.plan) {
 		if s.test == nil && len(r.Commands) == 0 {
@@ -170,7 +170,7 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 			o.Digest, r.Digest, possibleChanges(o))
 	}
 	if evidence != nil && o.Verdict != outcome.Fail { // the neighbors decide
-		return exitWith(campaign.Kept{State: x.State, Says: x.Says}.Result())
+		return exitWith(hunt.Kept{State: x.State, Says: x.Says}.Result())
 	}
 	return exitWithRun(o)
 }
@@ -180,15 +180,15 @@ func isSavedIn(path, out string) bool {
 	if info, err := os.Stat(path); err == nil && !info.IsDir() {
 		path = filepath.Dir(path)
 	}
-	_, noFinding := os.Stat(filepath.Join(path, campaign.FindingFile))
+	_, noFinding := os.Stat(filepath.Join(path, hunt.FindingFile))
 	parent, noParent := os.Stat(filepath.Join(path, ".."))
 	target, noTarget := os.Stat(out)
 	return cmp.Or(noFinding, noParent, noTarget) == nil && os.SameFile(parent, target)
 }
 
 // replay runs the plan in a new process. If only a timing variant shows a finding of another engine, that variant becomes the plan.
-func (s *saved) replay(c *cobra.Command, options worker.Request) (campaign.Replayed, error) {
-	x, err := campaign.Replay(c.Context(), s.pool, s.plan, s.record, options)
+func (s *saved) replay(c *cobra.Command, options worker.Request) (hunt.Replayed, error) {
+	x, err := hunt.Replay(c.Context(), s.pool, s.plan, s.record, options)
 	if err != nil {
 		return x, internal(err)
 	}
@@ -197,7 +197,7 @@ func (s *saved) replay(c *cobra.Command, options worker.Request) (campaign.Repla
 }
 
 // adopt makes the plan of a replay the one that is shown, and prints its note.
-func (s *saved) adopt(c *cobra.Command, x campaign.Replayed) {
+func (s *saved) adopt(c *cobra.Command, x hunt.Replayed) {
 	if x.Note != "" {
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s\n", x.Note)
 	}
@@ -251,15 +251,15 @@ func (s saved) show(c *cobra.Command, path string, o *outcome.Outcome, out strin
 }
 
 // findingIn returns the saved finding as a replay shows it. For a plan without one, it returns the most telling finding of the replay.
-func (s saved) findingIn(o *outcome.Outcome) (campaign.Found, bool) {
+func (s saved) findingIn(o *outcome.Outcome) (hunt.Found, bool) {
 	var f outcome.Finding
 	var shown bool
 	if s.record != nil {
 		f, shown = o.Find(s.record.Finding.Signature)
 	} else if all := o.Findings(); len(all) > 0 {
-		f, shown = campaign.Telling(all), true
+		f, shown = hunt.Telling(all), true
 	}
-	found := campaign.Seen(s.scenario, s.plan, o, f)
+	found := hunt.Seen(s.scenario, s.plan, o, f)
 	if s.record != nil { // without a record there is no earlier run that this one agrees with
 		found.Reproduced, found.Of = 1, 1
 	}
@@ -267,7 +267,7 @@ func (s saved) findingIn(o *outcome.Outcome) (campaign.Found, bool) {
 }
 
 // keep saves a finding with its reports, and prints where they are.
-func (s saved) keep(c *cobra.Command, f campaign.Found, out string) error {
+func (s saved) keep(c *cobra.Command, f hunt.Found, out string) error {
 	if f.Variants = 1; s.test != nil {
 		f.Tags = s.test.Tags
 	}
@@ -278,14 +278,14 @@ func (s saved) keep(c *cobra.Command, f campaign.Found, out string) error {
 	if asJSON(c) {
 		return printJSON(c, locatedLineOf(f, dir))
 	}
-	_, err = printable.Fprintf(c.OutOrStdout(), "  Report:        %s\n", filepath.Join(dir, campaign.PageFile))
+	_, err = printable.Fprintf(c.OutOrStdout(), "  Report:        %s\n", filepath.Join(dir, hunt.PageFile))
 	return err
 }
 
 // tellWorst tells the finding that says most about a run, if it has any. Command repeats the run.
 func tellWorst(w io.Writer, s *scenarios.Scenario, p *scenarios.Plan, o *outcome.Outcome, command cmdline.Command) {
 	if all := o.Findings(); len(all) > 0 {
-		found := campaign.Seen(s, p, o, campaign.Telling(all))
+		found := hunt.Seen(s, p, o, hunt.Telling(all))
 		fmt.Fprintln(w)
 		reports.Text(w, found.Report(command.String()))
 	}

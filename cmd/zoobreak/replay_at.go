@@ -54,7 +54,7 @@ func (s saved) replayAt(c *cobra.Command, plan string, f replayFlags) error {
 	if err != nil {
 		return err
 	}
-	if err := campaign.MakeOut(f.out); err != nil {
+	if err := hunt.MakeOut(f.out); err != nil {
 		return usage("--out: %v", err)
 	}
 	l := stoppedLine{Type: "stopped", At: at, Dir: filepath.Join(f.out, fmt.Sprint(s.nameOf(), "-at-", at))}
@@ -73,10 +73,10 @@ func (s saved) replayAt(c *cobra.Command, plan string, f replayFlags) error {
 
 func (s saved) nameOf() string {
 	if s.record == nil {
-		return campaign.FileName(s.plan.Scenario + "-seed-" + s.plan.Seed)
+		return hunt.FileName(s.plan.Scenario + "-seed-" + s.plan.Seed)
 	}
-	found := campaign.Found{Scenario: s.scenario, Finding: s.record.Finding}
-	return campaign.FileName(found.Name())
+	found := hunt.Found{Scenario: s.scenario, Finding: s.record.Finding}
+	return hunt.FileName(found.Name())
 }
 
 // instantOf reads --at: a virtual time, or the number of a step in the timeline.
@@ -89,7 +89,7 @@ func (s saved) instantOf(plan, text string) (clock.Instant, error) {
 		}
 		return clock.Instant(d), nil
 	}
-	f, err := campaign.Open(strings.TrimSuffix(campaign.PlanPath(plan), campaign.PlanFile) + ".")
+	f, err := hunt.Open(strings.TrimSuffix(hunt.PlanPath(plan), hunt.PlanFile) + ".")
 	if err != nil || s.record == nil || s.record.Edited(s.plan) { // no timeline of this plan is saved
 		o, err := s.pool.RunFresh(worker.Request{Scenario: s.scenario.Name, Plan: s.plan.JSON(), History: true})
 		if err != nil {

@@ -11,8 +11,8 @@ import (
 
 // changedInputs returns a note that explains why the run of a saved plan has another digest than it had.
 // It is empty if the digest is the same or does not apply, or if the plan has no sums.
-func changedInputs(r *campaign.Repro, run *outcome.Outcome) string {
-	saved := campaign.Record{PlanSum: r.PlanSum}
+func changedInputs(r *hunt.Repro, run *outcome.Outcome) string {
+	saved := hunt.Record{PlanSum: r.PlanSum}
 	if r.Inputs == nil || !run.Exact || run.History == nil || r.Digest == run.Digest || saved.Edited(r.Plan) {
 		return ""
 	}

@@ -57,7 +57,7 @@ func (f realFlags) check(c *cobra.Command, excluded ...string) error {
 }
 
 // replayOf returns the admitted replay of a plan. Without one it is a run without faults.
-func (f realFlags) replayOf(s *scenarios.Scenario, r *campaign.Repro) (*realrun.Replay, error) {
+func (f realFlags) replayOf(s *scenarios.Scenario, r *hunt.Repro) (*realrun.Replay, error) {
 	x := &realrun.Replay{Scenario: s, Runs: max(1, f.runs), Apache: settingsOf(s).Apache, Debug: f.debug}
 	if r == nil {
 		scenarios.RemoveFaults(s)
@@ -82,7 +82,7 @@ type realLine struct {
 	Signature  string `json:"signature,omitempty"`
 	Text       string `json:"text"`
 
-	found campaign.Found
+	found hunt.Found
 }
 
 // sayNow prints a line of progress.
@@ -127,7 +127,7 @@ func runReal(c *cobra.Command, x *realrun.Replay) (l realLine, _ error) {
 	case x.Signature == "":
 		verb = "failed"
 	}
-	l.Text, l.found = fmt.Sprintf("%s in %d of %s", verb, r.Shown, runs), campaign.Seen(x.Scenario, r.Plan, r.Outcome, r.Finding)
+	l.Text, l.found = fmt.Sprintf("%s in %d of %s", verb, r.Shown, runs), hunt.Seen(x.Scenario, r.Plan, r.Outcome, r.Finding)
 	return l, nil
 }
 
@@ -140,7 +140,7 @@ func (f realFlags) open(c *cobra.Command, path string) (*realrun.Replay, error) 
 		}
 		return f.replayOf(s, nil)
 	}
-	r, err := campaign.ReproOf(path)
+	r, err := hunt.ReproOf(path)
 	if err != nil {
 		return nil, usage("%v", err)
 	}

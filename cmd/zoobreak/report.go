@@ -61,7 +61,7 @@ measures plots as SVG and PNG. It runs nothing. For a hunt's directory it writes
 }
 
 func report(c *cobra.Command, dir string, wanted []bool) error {
-	if _, err := os.Stat(filepath.Join(dir, campaign.FindingFile)); err != nil {
+	if _, err := os.Stat(filepath.Join(dir, hunt.FindingFile)); err != nil {
 		if exists(filepath.Join(dir, reports.CampaignFile)) {
 			return reportCampaign(c, dir)
 		}
@@ -79,11 +79,11 @@ func report(c *cobra.Command, dir string, wanted []bool) error {
 		if err := x.write(&b, f); err != nil {
 			return internal(err)
 		}
-		if err := campaign.WriteFile(filepath.Join(dir, x.file), b.Bytes()); err != nil {
+		if err := hunt.WriteFile(filepath.Join(dir, x.file), b.Bytes()); err != nil {
 			return internal(err)
 		}
 	}
-	return tellReport(c, f.Headline(), dir, campaign.PageFile)
+	return tellReport(c, f.Headline(), dir, hunt.PageFile)
 }
 
 func tellReport(c *cobra.Command, title, dir, file string) error {
@@ -119,7 +119,7 @@ func plotsIf(wanted bool, plot plotter) plotter {
 
 // renderReports is render with a choice of plots. The commands in the reports call the directory named.
 func renderReports(dir, named string, plot plotter) (reports.Finding, error) {
-	f, err := campaign.Open(dir)
+	f, err := hunt.Open(dir)
 	if err != nil {
 		return f, err
 	}
@@ -137,7 +137,7 @@ func renderOpened(f reports.Finding, dir, named string, plot plotter) (reports.F
 		}
 	}
 	explainFinding(&f)
-	return f, cmp.Or(plot(dir, f), campaign.Render(dir, f)) // the page includes the plot
+	return f, cmp.Or(plot(dir, f), hunt.Render(dir, f)) // the page includes the plot
 }
 
 // explanations are put together once: a hunt renders each finding twice, and that takes longer than many a run.

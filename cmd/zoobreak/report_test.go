@@ -78,9 +78,9 @@ func TestReportOfAnOlderFinding(t *testing.T) {
 	t.Parallel()
 	slowtest.Mark(t)
 	dir := kept(t)
-	o, err := campaign.LoadOutcome(dir)
+	o, err := hunt.LoadOutcome(dir)
 	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "outcome.json"), campaign.Encode(o), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "outcome.json"), hunt.Encode(o), 0o666))
 	require.NoError(t, os.Remove(filepath.Join(dir, "trace.jsonl")))
 	require.NoError(t, os.Remove(filepath.Join(dir, "history.jsonl")))
 	require.Zero(t, zoobreak(t, "report", dir).code)
@@ -123,7 +123,7 @@ func TestAnalyse(t *testing.T) {
 
 // A race is lost at some event: before it the finding is rare, and behind it certain.
 func requireATurn(t *testing.T, dir string) {
-	f, err := campaign.Open(dir)
+	f, err := hunt.Open(dir)
 	require.NoError(t, err)
 	turn := f.Analysis.Turn
 	require.NotNil(t, turn)

@@ -16,7 +16,7 @@ import (
 )
 
 // openJournal opens that of a hunt, and says whether there is anything to resume, if that was asked for.
-func openJournal(say io.Writer, cfg campaign.Config, test *usertest.Test, f huntFlags) (*campaign.Journal, error) {
+func openJournal(say io.Writer, cfg hunt.Config, test *usertest.Test, f huntFlags) (*hunt.Journal, error) {
 	build, err := buildOf(cfg)
 	if err != nil {
 		return nil, err
@@ -28,7 +28,7 @@ func openJournal(say io.Writer, cfg campaign.Config, test *usertest.Test, f hunt
 		}
 		build += source
 	}
-	j, err := campaign.OpenJournal(f.out, build, cfg, f.resume)
+	j, err := hunt.OpenJournal(f.out, build, cfg, f.resume)
 	j.Failed = func(err error) { printable.Fprintf(say, "zoobreak: this hunt cannot be resumed: %v\n", err) }
 	switch {
 	case err != nil || !f.resume:
@@ -44,7 +44,7 @@ func openJournal(say io.Writer, cfg campaign.Config, test *usertest.Test, f hunt
 
 // buildOf sums up what the workers of a hunt run: their binary, the scenarios that came from files, and the flags that change those.
 // The journal itself checks the files that real processes and checkers read.
-func buildOf(cfg campaign.Config) (string, error) {
+func buildOf(cfg hunt.Config) (string, error) {
 	binary, err := os.Open(cfg.Pool.Program())
 	if err != nil {
 		return "", err

@@ -57,7 +57,7 @@ Try a program with --no-faults first: it shows what the program prints, with vir
 					p.Scenario = s.Name
 				}
 				if err := s.Admit(p); err != nil {
-					return usage("%v", campaign.Refused(planFile, err))
+					return usage("%v", hunt.Refused(planFile, err))
 				}
 				q.Plan = p.JSON()
 			} else if !c.Flags().Changed("seed") {
@@ -102,11 +102,11 @@ func twins(a, b string) bool {
 }
 
 // loadPlan reads a plan for a command: a bad one is a mistake of the caller.
-func loadPlan(path string) (*scenarios.Plan, *campaign.Record, error) {
+func loadPlan(path string) (*scenarios.Plan, *hunt.Record, error) {
 	if err := besidePlan(path); err != nil {
 		return nil, nil, err
 	}
-	p, record, err := campaign.LoadPlan(path)
+	p, record, err := hunt.LoadPlan(path)
 	if err != nil {
 		return nil, nil, usage("%v", err)
 	}
@@ -154,7 +154,7 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 		reports.Run(c.OutOrStdout(), o)
 		err = tellRun(c, s, o, again)
 		if f.out != "" {
-			printable.Fprintf(c.OutOrStdout(), "report:  %s\n", filepath.Join(runDir(o, f.out), campaign.PageFile))
+			printable.Fprintf(c.OutOrStdout(), "report:  %s\n", filepath.Join(runDir(o, f.out), hunt.PageFile))
 		}
 	}
 	if err != nil {
@@ -165,7 +165,7 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 
 // runSeed makes the runs that a hunt makes for a seed. It returns the one that stands for the seed, and gives the request its plan.
 func runSeed(c *cobra.Command, pool *worker.Pool, s *scenarios.Scenario, q *worker.Request) (*outcome.Outcome, error) {
-	config := &campaign.Config{Pool: pool}
+	config := &hunt.Config{Pool: pool}
 	run, err := config.RunSeed(s, *q)
 	if err != nil {
 		return nil, err
@@ -233,7 +233,7 @@ func runDir(o *outcome.Outcome, out string) string {
 
 // keepRun saves one run, with its reports. Again repeats it.
 func keepRun(s *scenarios.Scenario, o *outcome.Outcome, out string, again cmdline.Command) error {
-	if err := campaign.MakeOut(out); err != nil {
+	if err := hunt.MakeOut(out); err != nil {
 		return err
 	}
 	dir := runDir(o, out)

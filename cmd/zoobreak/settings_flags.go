@@ -47,10 +47,10 @@ func (f *settingFlags) add(name, text string) {
 // addStoredLevel lets a plan that has failed at level 2 of strict replay at that level. Level 1 needs its flag, as released.
 func (f *settingFlags) addStoredLevel(path string) {
 	const name, level = "strict", "2"
-	if info, err := os.Stat(campaign.PlanPath(path)); err == nil && !info.Mode().IsRegular() { // a pipe can be read only once
+	if info, err := os.Stat(hunt.PlanPath(path)); err == nil && !info.Mode().IsRegular() { // a pipe can be read only once
 		return
 	}
-	if _, record, err := campaign.LoadPlan(path); err == nil && record != nil && record.Settings[name] == level { // replay reports the error
+	if _, record, err := hunt.LoadPlan(path); err == nil && record != nil && record.Settings[name] == level { // replay reports the error
 		f.add(name, level)
 	}
 }

@@ -21,19 +21,19 @@ func TestSettingsDecideWhatCanBeResumedAndMerged(t *testing.T) {
 	pool, err := newPool(1)
 	require.NoError(t, err)
 	defer pool.Close()
-	keys := func(entries ...settings.Entry) (string, *campaign.Result) {
+	keys := func(entries ...settings.Entry) (string, *hunt.Result) {
 		invoked.Request, read = settings.Request{Entries: entries, Has: settings.Regression}, map[string]described{}
 		finish := true
 		require.NoError(t, programFlags{clients: 1, finish: &finish}.register([]string{"true"}))
-		cfg := campaign.Config{Scenarios: []*scenarios.Scenario{read[programEnv].Scenario}, Pool: pool}
+		cfg := hunt.Config{Scenarios: []*scenarios.Scenario{read[programEnv].Scenario}, Pool: pool}
 		journal, err := buildOf(cfg)
 		require.NoError(t, err)
-		return journal, &campaign.Result{Inputs: inputsOfShard(cfg, time.Now())}
+		return journal, &hunt.Result{Inputs: inputsOfShard(cfg, time.Now())}
 	}
 	usualJournal, usualShard := keys()
 	for _, row := range settings.Rows {
 		journal, shard := keys(settings.Entry{Name: row.Name, Value: row.Sample(), Source: settings.Variable})
-		_, err := campaign.Merge(usualShard, shard)
+		_, err := hunt.Merge(usualShard, shard)
 		matters := row.Affects&settings.Runs != 0 && row.Needs&settings.GoProgram == 0 // a command ignores that variable
 		assert.Equal(t, matters, journal != usualJournal, row.Name)
 		assert.Equal(t, matters, err != nil, row.Name)

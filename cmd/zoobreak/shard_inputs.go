@@ -12,8 +12,8 @@ import (
 	"github.com/zoobreak/zoobreak/sim/host/readset"
 )
 
-// inputsOfShard returns the value of campaign.Result.Inputs.
-func inputsOfShard(cfg campaign.Config, began time.Time) readset.Portable {
+// inputsOfShard returns the value of hunt.Result.Inputs.
+func inputsOfShard(cfg hunt.Config, began time.Time) readset.Portable {
 	dir := projectDir(cfg.Scenarios[0])
 	inputs := readset.OfProject(dir, cfg.Pool.Inputs(), began)
 	for _, s := range cfg.Scenarios {

@@ -27,7 +27,7 @@ func startUpsIn(out string) (all int) {
 
 func planOfOnlyFinding(t *testing.T, dir string) *scenarios.Plan {
 	t.Helper()
-	p, _, err := campaign.LoadPlan(onlyFinding(t, dir))
+	p, _, err := hunt.LoadPlan(onlyFinding(t, dir))
 	require.NoError(t, err)
 	return p
 }

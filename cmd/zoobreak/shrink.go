@@ -53,14 +53,14 @@ func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
 		return usage("--test: scenario %s is a file, which must go with the test; see: zoobreak help export", s.scenario.Name)
 	}
 	shown := &printer{c: c, out: c.OutOrStdout(), dir: flags.out, test: s.test, json: asJSON(c), started: time.Now(), status: newStatusLine()}
-	t := campaign.Triager{Pool: s.pool, Runs: flags.runs, Replays: defaults.Confirmations, Progress: shown.shrinking(flags.runs)}
+	t := hunt.Triager{Pool: s.pool, Runs: flags.runs, Replays: defaults.Confirmations, Progress: shown.shrinking(flags.runs)}
 	t.Quick = isApache(s.scenario.Name) || settingsOf(s.scenario).Apache // each run takes seconds
 	f, err := s.shrink(c, t)
 	if err != nil {
 		return err
 	}
 	var stored *neighbors.Stored
-	if r, err := campaign.ReproOf(path); err == nil { // neighbors need the load of the plan that first failed
+	if r, err := hunt.ReproOf(path); err == nil { // neighbors need the load of the plan that first failed
 		stored, f.Original = r.Neighbors, cmp.Or(r.Neighbors.Unshrunk(), f.Original)
 	}
 	if err = shown.finding(f); err == nil && flags.test != "" {
@@ -84,12 +84,12 @@ func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
 // isSavedByTest reports whether a plan is in the folder from which a Go test runs its plans.
 func isSavedByTest(path string) bool {
 	file, err := filepath.Abs(path)
-	return err == nil && strings.HasSuffix(filepath.ToSlash(filepath.Dir(file)), "/"+campaign.KeptDir)
+	return err == nil && strings.HasSuffix(filepath.ToSlash(filepath.Dir(file)), "/"+hunt.KeptDir)
 }
 
 // offerReplacement writes the shrunk plan as a Go test saves it, and prints the command that puts it in place of the old one.
 // That is left to the user, because a smaller plan can be a weaker regression test.
-func (s saved) offerReplacement(p *printer, f campaign.Found, old string, stored *neighbors.Stored) error {
+func (s saved) offerReplacement(p *printer, f hunt.Found, old string, stored *neighbors.Stored) error {
 	f.Tags = s.test.Tags
 	r := f.Repro(s.test.Path)
 	r.Neighbors = &neighbors.Stored{Limits: stored.Limits, Original: f.Original}
@@ -98,14 +98,14 @@ func (s saved) offerReplacement(p *printer, f campaign.Found, old string, stored
 		return err
 	}
 	file := filepath.Join(p.dir, f.Name(), "saved-plan.json")
-	if err := campaign.WriteFile(file, r.JSON()); err != nil || p.json {
+	if err := hunt.WriteFile(file, r.JSON()); err != nil || p.json {
 		return err
 	}
 	_, err = printable.Fprintf(p.out, "  %-14s %s\n", toKeep+":", cmdline.Program("cp").With(cmdline.Path(file), cmdline.Path(old)))
 	return err
 }
 
-func (s saved) shrink(c *cobra.Command, t campaign.Triager) (f campaign.Found, err error) {
+func (s saved) shrink(c *cobra.Command, t hunt.Triager) (f hunt.Found, err error) {
 	signature, err := s.signature(c)
 	if err != nil {
 		return f, err
@@ -125,7 +125,7 @@ func (s saved) shrink(c *cobra.Command, t campaign.Triager) (f campaign.Found, e
 	return f, nil
 }
 
-func (s saved) writeTest(f campaign.Found, file string) error {
+func (s saved) writeTest(f hunt.Found, file string) error {
 	if s.test == nil {
 		return ownfiles.WriteNamed(file, usertest.InlineBuiltIn(f.Repro(""), f.ID()))
 	}
@@ -155,7 +155,7 @@ func (s *saved) signature(c *cobra.Command) (string, error) {
 	if len(all) == 0 {
 		return "", exit{exitNothing, "the plan does not fail: there is nothing to shrink"}
 	}
-	return campaign.Telling(all).Signature, nil
+	return hunt.Telling(all).Signature, nil
 }
 
 // failsOnWorker runs a plan with a root on a worker that keeps its snapshots for the candidates, which a replay's does not.

@@ -55,7 +55,7 @@ func soak(c *cobra.Command, args []string, f soakFlags) error {
 	if f.seeds == 0 {
 		return usage("--seeds is 0; it must be at least 1")
 	}
-	l, err := campaign.LoadLedger(f.ledger)
+	l, err := hunt.LoadLedger(f.ledger)
 	if err != nil {
 		return usage("%v", err)
 	}
@@ -88,7 +88,7 @@ func soakable(args []string) (chosen []*scenarios.Scenario, err error) {
 }
 
 // addTo soaks each scenario, and saves the ledger after each.
-func addTo(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenario, codes []string, f soakFlags) (campaign.Ledger, error) {
+func addTo(c *cobra.Command, l hunt.Ledger, chosen []*scenarios.Scenario, codes []string, f soakFlags) (hunt.Ledger, error) {
 	one, err := newPool(2, "GOMAXPROCS=1")
 	if err != nil {
 		return l, err
@@ -104,9 +104,9 @@ func addTo(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenario, co
 	at := commit()
 	for i, s := range chosen {
 		p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, json: asJSON(c), status: newStatusLine(), verbose: true, started: time.Now()}
-		cfg := campaign.Config{Confirm: defaults.Confirmations, Shrink: shrinkRuns, Canary: defaults.CanaryRuns, Listen: campaign.Listener{Progress: p.progress, Finding: p.finding}}
+		cfg := hunt.Config{Confirm: defaults.Confirmations, Shrink: shrinkRuns, Canary: defaults.CanaryRuns, Listen: hunt.Listener{Progress: p.progress, Finding: p.finding}}
 		first := l.Next(s.Name)
-		line, err := campaign.Soak(ctx, s, first, first+f.seeds-1, [2]*worker.Pool{one, two}, cfg)
+		line, err := hunt.Soak(ctx, s, first, first+f.seeds-1, [2]*worker.Pool{one, two}, cfg)
 		if err == nil || line.Violations+line.Mismatches > 0 { // bad news is kept, however the soak has ended
 			line.Date, line.Commit, line.Code = time.Now().UTC().Format(time.DateOnly), at, codes[i]
 			l = append(l, line)
@@ -122,13 +122,13 @@ func addTo(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenario, co
 // soakLine is the JSON line of a scenario.
 type soakLine struct {
 	Type string `json:"type"`
-	campaign.Soaked
+	hunt.Soaked
 	Bound float64 `json:"bound"` // 95 % confidence that no violation is more probable in a run
 }
 
 // reportSoak tells what the ledger knows of the chosen scenarios as they are now.
-func reportSoak(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenario, codes []string) error {
-	var all []campaign.Soaked
+func reportSoak(c *cobra.Command, l hunt.Ledger, chosen []*scenarios.Scenario, codes []string) error {
+	var all []hunt.Soaked
 	for i, s := range chosen {
 		sum, known := l.Of(s.Name, codes[i])
 		if !known {
@@ -151,7 +151,7 @@ func reportSoak(c *cobra.Command, l campaign.Ledger, chosen []*scenarios.Scenari
 	return exitWithEach(all)
 }
 
-func printSoak(w io.Writer, l campaign.Ledger, all []campaign.Soaked) {
+func printSoak(w io.Writer, l hunt.Ledger, all []hunt.Soaked) {
 	t := tabwriter.NewWriter(w, 2, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "scenario\tseeds\tevents\tviolations\tunknown\tvacuous\tmismatches\t95 % bound\tcommit")
 	var seeds uint64
@@ -219,7 +219,7 @@ func sourceOf(s *scenarios.Scenario) (string, error) {
 		}
 	}
 	slices.Sort(versions)
-	return hashSource(filepath.Dir(strings.TrimSpace(string(root))), files, append(slices.Compact(versions), campaign.Fingerprint(s)))
+	return hashSource(filepath.Dir(strings.TrimSpace(string(root))), files, append(slices.Compact(versions), hunt.Fingerprint(s)))
 }
 
 // hashSource hashes files by name, below root, and content, and the versions of what they are built with.

@@ -25,13 +25,13 @@ import (
 
 // printSummary shows a whole campaign: what was run, what really happened to whom, how far a clean result
 // reaches, and what was found.
-func printSummary(w io.Writer, speed string, s campaign.Summary, found []campaign.Told) {
+func printSummary(w io.Writer, speed string, s hunt.Summary, found []hunt.Told) {
 	printAccount(w, speed, s, found)
 	printFindings(w, group{found: found, failing: s.Failing, seeds: s.Seeds})
 }
 
 // printAccount shows all of it but what was found.
-func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaign.Told) {
+func printAccount(w io.Writer, speed string, s hunt.Summary, found []hunt.Told) {
 	printSeen(w, s)
 	printWarnings(w, s.Warnings, true)
 	printable.Fprintf(w, "\n%s\n", speed)
@@ -55,7 +55,7 @@ func printAccount(w io.Writer, speed string, s campaign.Summary, found []campaig
 
 // printBrief is the short summary of a hunt that did not pass: the verdicts, and whatever limits what they prove. Subject names what was hunted, if
 // the table above it has other findings too. Code coverage means little for a hunt that stopped at its first finding.
-func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool) {
+func printBrief(w io.Writer, s hunt.Summary, subject string, keptGoing bool) {
 	if subject != "" {
 		fmt.Fprintln(w, "class: a bug can be prevented by code or configuration; a limitation is inherent in the design; misuse relies on what is not guaranteed")
 		fmt.Fprint(w, tourLegend)
@@ -85,11 +85,11 @@ func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool)
 		fmt.Fprintln(w, s.VerdictCard(nil).Bound())
 	}
 	switch {
-	case s.Stopped == campaign.AtUndecided:
+	case s.Stopped == hunt.AtUndecided:
 		fmt.Fprintln(w, "The hunt stopped early, because its runs are undecided for one reason.")
-	case s.Stopped == campaign.AtFinding && keptGoing:
+	case s.Stopped == hunt.AtFinding && keptGoing:
 		fmt.Fprintln(w, "The hunt stopped early, because a run stood still, and each such run costs seconds.")
-	case s.Stopped == campaign.AtFinding:
+	case s.Stopped == hunt.AtFinding:
 		fmt.Fprintln(w, "--keep-going looks for more findings, and -v prints more.")
 	}
 	if s.Findings > 0 && !keptGoing || s.Runs > 0 && s.Unknown == s.Runs { // what it has not covered is then no news
@@ -111,7 +111,7 @@ func printBrief(w io.Writer, s campaign.Summary, subject string, keptGoing bool)
 }
 
 // printSeen begins the summary of a hunt that found nothing with what its programs declared.
-func printSeen(w io.Writer, s campaign.Summary) {
+func printSeen(w io.Writer, s hunt.Summary) {
 	if s.Recipes != nil && s.Findings == 0 && s.Unknown < s.Runs {
 		fmt.Fprintf(w, "\n%s\n", declared.Seen(s.Recipes))
 	}
@@ -125,21 +125,21 @@ func printWarnings(w io.Writer, all []reports.Warning, verbose bool) {
 }
 
 // printScope says what a hunt that found nothing has checked of real processes.
-func printScope(w io.Writer, s campaign.Summary) {
+func printScope(w io.Writer, s hunt.Summary) {
 	for _, line := range s.Scope.Lines() {
 		printable.Fprintf(w, "%s\n", line)
 	}
 }
 
 // printAimed says which steps of a recipe have met which caveats, and which races were run.
-func printAimed(w io.Writer, s campaign.Summary, verbose bool) {
+func printAimed(w io.Writer, s hunt.Summary, verbose bool) {
 	for _, line := range slices.Concat(caveats.Lines(s.Aimed, verbose), races.Lines(s.Orders, verbose), regression.ThreadLines(s, verbose), lostreply.Lines(s.Writes, verbose)) {
 		printable.Fprintf(w, "%s\n", line)
 	}
 }
 
 // printGaps says what was to be tested and was not.
-func printGaps(w io.Writer, s campaign.Summary) {
+func printGaps(w io.Writer, s hunt.Summary) {
 	for _, u := range s.Undecided {
 		for _, line := range u.Lines() {
 			printable.Fprintf(w, "%s\n", line)
@@ -168,7 +168,7 @@ func printGaps(w io.Writer, s campaign.Summary) {
 	}
 }
 
-func printVerdicts(w io.Writer, s campaign.Summary) {
+func printVerdicts(w io.Writer, s hunt.Summary) {
 	for _, v := range []struct{ verdict, told string }{
 		{"pass", "pass"}, {"fail", "fail"}, {"accepted", "have only accepted findings"}, {"vacuous", "are vacuous"}, {"unknown", "are undecided"},
 	} {
@@ -182,7 +182,7 @@ func printVerdicts(w io.Writer, s campaign.Summary) {
 }
 
 // printAccepted says how often an acceptance was needed. One that never was hides what may come.
-func printAccepted(w io.Writer, s campaign.Summary) {
+func printAccepted(w io.Writer, s hunt.Summary) {
 	for _, rule := range slices.Sorted(maps.Keys(s.Accepted)) {
 		if n := s.Accepted[rule]; n > 0 {
 			printable.Fprintf(w, "accepted %s\tviolated in %s\n", rule, count(n, "run"))
@@ -192,7 +192,7 @@ func printAccepted(w io.Writer, s campaign.Summary) {
 	}
 }
 
-func printChecks(w io.Writer, s campaign.Summary) {
+func printChecks(w io.Writer, s hunt.Summary) {
 	printable.Fprintf(w, "\ncheck\texamined\n")
 	for _, name := range slices.Sorted(maps.Keys(s.Examined)) {
 		if purpose := correct.Checker(name); purpose != "" && len(s.Endings) > 0 {
@@ -204,7 +204,7 @@ func printChecks(w io.Writer, s campaign.Summary) {
 }
 
 // printThreats counts the preconditions of the rules, and names those that were never reached.
-func printThreats(w io.Writer, s campaign.Summary) {
+func printThreats(w io.Writer, s hunt.Summary) {
 	occurred, never := s.Endangered()
 	printable.Fprintf(w, "\nprecondition of a rule\treached\n")
 	for _, name := range occurred {
@@ -231,7 +231,7 @@ func wrapped(text string) (lines string) {
 	return lines + "\n"
 }
 
-func printMeasured(w io.Writer, s campaign.Summary) {
+func printMeasured(w io.Writer, s hunt.Summary) {
 	if len(s.Measured) == 0 {
 		return
 	}
@@ -242,7 +242,7 @@ func printMeasured(w io.Writer, s campaign.Summary) {
 	}
 }
 
-func printFaults(w io.Writer, s campaign.Summary) {
+func printFaults(w io.Writer, s hunt.Summary) {
 	if len(s.Faults) == 0 {
 		return
 	}
@@ -253,7 +253,7 @@ func printFaults(w io.Writer, s campaign.Summary) {
 	}
 }
 
-func printPatterns(w io.Writer, s campaign.Summary) {
+func printPatterns(w io.Writer, s hunt.Summary) {
 	if len(s.Patterns) == 0 {
 		return
 	}
@@ -265,7 +265,7 @@ func printPatterns(w io.Writer, s campaign.Summary) {
 }
 
 // printMarks names the marks that were missed: those that were reached are in the JSON.
-func printMarks(w io.Writer, s campaign.Summary) {
+func printMarks(w io.Writer, s hunt.Summary) {
 	if len(s.Marks) == 0 {
 		return
 	}
@@ -277,7 +277,7 @@ func printMarks(w io.Writer, s campaign.Summary) {
 }
 
 // printRecovery shows how long the servers were without a leader, if they ever were.
-func printRecovery(w io.Writer, s campaign.Summary) {
+func printRecovery(w io.Writer, s hunt.Summary) {
 	if len(s.Recovery) > 0 {
 		fmt.Fprintln(w)
 		s.Recovery.Write(w)
@@ -299,7 +299,7 @@ func count(n int, what string) string {
 // group is findings that belong together in a table.
 type group struct {
 	title   string // empty if it is the only one
-	found   []campaign.Told
+	found   []hunt.Told
 	failing map[string]int              // runs, by signature
 	seeds   map[string][]scenarios.Seed // the first of these runs
 }

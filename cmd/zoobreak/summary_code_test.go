@@ -14,7 +14,7 @@ func TestCodeCoverageAfterFindings(t *testing.T) {
 	t.Parallel()
 	brief := func(keptGoing bool) string {
 		var out strings.Builder
-		printBrief(&out, campaign.Summary{Runs: 9, Findings: 1, Code: &reports.CodeCoverage{
+		printBrief(&out, hunt.Summary{Runs: 9, Findings: 1, Code: &reports.CodeCoverage{
 			Packages:  []reports.PackageCoverage{{Path: "shop/cart", Statements: 4, Reached: 3}},
 			Unreached: []reports.ErrorBranch{{Package: "shop/cart", File: "checkout.go", Line: 7}},
 		}}, "", keptGoing)

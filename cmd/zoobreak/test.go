@@ -133,13 +133,13 @@ func testEnv(own map[string]string) (env []string, err error) {
 		if _, err := scenarios.ParseSeeds(seeds); err != nil {
 			return nil, usage("--seeds %v", err)
 		}
-		env = append(env, campaign.SeedsEnv+"="+seeds)
+		env = append(env, hunt.SeedsEnv+"="+seeds)
 	}
 	if schedule, given := own["--schedule"]; given {
 		if _, err := guest.ParseSchedule(schedule); err != nil {
 			return nil, usage("--schedule: %v", err)
 		}
-		env = append(env, campaign.ScheduleEnv+"="+schedule)
+		env = append(env, hunt.ScheduleEnv+"="+schedule)
 	}
 	return append(env, self.CommandEnv+"="+string(self.Program())), nil
 }

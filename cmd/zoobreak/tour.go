@@ -51,9 +51,9 @@ func foretaste(c *cobra.Command, lock []*scenarios.Scenario, dir string) {
 	defer pool.Close()
 	p := &printer{c: c, out: c.OutOrStdout(), dir: filepath.Join(dir, "preview"), started: time.Now()}
 	printable.Fprintf(p.out, "previewing %s on the stock Go runtime: %s\n", lock[0].Name, lock[0].Summary)
-	campaign.Hunt(context.Background(), campaign.Config{
+	hunt.Hunt(context.Background(), hunt.Config{
 		Scenarios: lock, From: 1, To: lessonSeeds, Wanted: "ME-effect",
-		Confirm: defaults.Confirmations, Shrink: shrinkRuns, Pool: pool, Listen: campaign.Listener{Finding: p.finding},
+		Confirm: defaults.Confirmations, Shrink: shrinkRuns, Pool: pool, Listen: hunt.Listener{Finding: p.finding},
 	})
 	fmt.Fprintln(p.out)
 	if p.inFull {
@@ -72,9 +72,9 @@ func (p *printer) teach(ctx context.Context, pool *worker.Pool) (taught group, e
 		if !slices.Contains(lessons, m.ID) || ctx.Err() != nil {
 			continue
 		}
-		s, found, err := campaign.Hunt(ctx, campaign.Config{
+		s, found, err := hunt.Hunt(ctx, hunt.Config{
 			Scenarios: []*scenarios.Scenario{m.Naive}, From: 1, To: lessonSeeds, Wanted: m.Rule,
-			Confirm: defaults.Confirmations, Shrink: shrinkRuns, Pool: pool, Listen: campaign.Listener{Finding: p.lesson(m)},
+			Confirm: defaults.Confirmations, Shrink: shrinkRuns, Pool: pool, Listen: hunt.Listener{Finding: p.lesson(m)},
 		})
 		if err != nil {
 			return taught, err
@@ -86,8 +86,8 @@ func (p *printer) teach(ctx context.Context, pool *worker.Pool) (taught group, e
 }
 
 // lesson saves the finding of a naive recipe and, under -v, prints it with its fix. The timeline is in the report.
-func (p *printer) lesson(m catalogue.Pair) func(campaign.Found) error {
-	return func(f campaign.Found) error {
+func (p *printer) lesson(m catalogue.Pair) func(hunt.Found) error {
+	return func(f hunt.Found) error {
 		_, err := saveFound(f, p.dir)
 		if !p.verbose {
 			return err

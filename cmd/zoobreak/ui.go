@@ -54,11 +54,11 @@ func listen(c *cobra.Command, s *ui.Server, address, page string) error {
 // openUI opens the directory. There need not be one yet: a hunt leaves word of how far it is once there is.
 func openUI(dir string) (*ui.Server, error) {
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
-		if err := campaign.MakeOut(dir); err != nil {
+		if err := hunt.MakeOut(dir); err != nil {
 			return nil, usage("%v", err)
 		}
 	}
-	if _, err := os.Stat(filepath.Join(dir, campaign.FindingFile)); err == nil {
+	if _, err := os.Stat(filepath.Join(dir, hunt.FindingFile)); err == nil {
 		return nil, usage("%s is one finding; ui needs the directory that contains it: %s", dir, filepath.Dir(dir))
 	}
 	s, err := ui.New(dir)

@@ -21,11 +21,11 @@ import (
 )
 
 // findTest returns the test of somebody's module that a plan is for.
-func findTest(path string) (*usertest.Test, *campaign.Repro, error) {
+func findTest(path string) (*usertest.Test, *hunt.Repro, error) {
 	if err := besidePlan(path); err != nil {
 		return nil, nil, err
 	}
-	r, err := campaign.LoadRepro(path)
+	r, err := hunt.LoadRepro(path)
 	if err != nil {
 		return nil, nil, usage("%v", err)
 	}
@@ -41,7 +41,7 @@ func findTest(path string) (*usertest.Test, *campaign.Repro, error) {
 
 // chooseOrTest is choose, unless the one argument is a plan of somebody's test: then it is that test.
 func chooseOrTest(args []string) ([]*scenarios.Scenario, *usertest.Test, error) {
-	if r, err := campaign.LoadRepro(args[0]); len(args) > 1 || err != nil || r.Package == "" {
+	if r, err := hunt.LoadRepro(args[0]); len(args) > 1 || err != nil || r.Package == "" {
 		chosen, err := choose(args)
 		return chosen, nil, err
 	}
@@ -53,7 +53,7 @@ func chooseOrTest(args []string) ([]*scenarios.Scenario, *usertest.Test, error) 
 }
 
 // ofTest stands for a scenario that only the test knows, and which its process therefore judges.
-func ofTest(r *campaign.Repro) *scenarios.Scenario {
+func ofTest(r *hunt.Repro) *scenarios.Scenario {
 	s := &scenarios.Scenario{Name: r.Plan.Scenario, Summary: "a test of " + r.Package, Test: &scenarios.UserTest{Package: r.Package}}
 	s.Settings, _ = invoked.anyTest() // the test applies them, and the command has checked them
 	if r.Tier != "exact" {

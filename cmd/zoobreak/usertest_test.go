@@ -171,7 +171,7 @@ func shrunkToATest(t *testing.T, dir, plan string) {
 	require.Contains(t, r.out, "other latencies")
 	offered := regexp.MustCompile(`To keep: +cp (\S+) `).FindStringSubmatch(r.out)
 	require.NotNil(t, offered, r.out)
-	smaller, err := campaign.LoadRepro(offered[1])
+	smaller, err := hunt.LoadRepro(offered[1])
 	require.NoError(t, err)
 	require.True(t, smaller.Neighbors.Measured())
 	require.Equal(t, "example.org/shopping", smaller.Package)

@@ -34,15 +34,15 @@ func versionsCommand() *cobra.Command {
 
 // tried is what a plan says of a version, as a JSON line.
 type tried struct {
-	Type    string         `json:"type"`
-	Module  string         `json:"module"`
-	Version string         `json:"version"`
-	State   campaign.State `json:"state"`
-	Says    string         `json:"says"`
+	Type    string     `json:"type"`
+	Module  string     `json:"module"`
+	Version string     `json:"version"`
+	State   hunt.State `json:"state"`
+	Says    string     `json:"says"`
 }
 
 // unknownState is that of a version with which the test cannot be run.
-const unknownState campaign.State = "unknown"
+const unknownState hunt.State = "unknown"
 
 func versions(c *cobra.Command, path, module string, all []string) error {
 	t, r, err := findTest(path)
@@ -58,10 +58,10 @@ func versions(c *cobra.Command, path, module string, all []string) error {
 	}
 	defer os.RemoveAll(tmp)
 	w := tabwriter.NewWriter(c.OutOrStdout(), 0, 0, 2, ' ', 0)
-	var states []campaign.Kept
+	var states []hunt.Kept
 	for i, v := range all {
 		x := try(t, r, filepath.Join(tmp, fmt.Sprint(i)), module, v)
-		states = append(states, campaign.Kept{File: v, State: x.State, Says: x.Says})
+		states = append(states, hunt.Kept{File: v, State: x.State, Says: x.Says})
 		if asJSON(c) {
 			err = printJSON(c, x)
 		} else {
@@ -75,7 +75,7 @@ func versions(c *cobra.Command, path, module string, all []string) error {
 	return exitWithEach(states)
 }
 
-func try(t *usertest.Test, r *campaign.Repro, dir, module, version string) tried {
+func try(t *usertest.Test, r *hunt.Repro, dir, module, version string) tried {
 	x := tried{"version", module, version, unknownState, ""}
 	copied, err := t.CopyWith(r, dir, module, version)
 	if err != nil {
@@ -89,8 +89,8 @@ func try(t *usertest.Test, r *campaign.Repro, dir, module, version string) tried
 		return x
 	}
 	x.State, x.Says = told[0].State, told[0].Says
-	if x.State == campaign.Expected { // the question is whether the version has it, not whether the test minds
-		x.State = campaign.Fails
+	if x.State == hunt.Expected { // the question is whether the version has it, not whether the test minds
+		x.State = hunt.Fails
 	}
 	return x
 }

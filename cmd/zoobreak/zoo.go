@@ -149,7 +149,7 @@ func (f zooFlags) keep(all zoo.Results, last zoo.Result) (err error) {
 }
 
 func (f zooFlags) keepPlan(name string, p *scenarios.Plan) (file string, err error) {
-	if err := campaign.MakeOut(f.out); err != nil {
+	if err := hunt.MakeOut(f.out); err != nil {
 		return "", err
 	}
 	file = filepath.Join(f.out, name+".json")

@@ -16,8 +16,8 @@ const duration = 10 * time.Second
 // TestEtcd checks etcd itself against its documented guarantees.
 func TestEtcd(t *testing.T) {
 	needTierB(t)
-	t.Run("three", func(t *testing.T) { hunt(t, 3, zootest.Seeds(5)) })
-	t.Run("one", func(t *testing.T) { hunt(t, 1, zootest.Seeds(3)) })
+	t.Run("three", func(t *testing.T) { huntCluster(t, 3, zootest.Seeds(5)) })
+	t.Run("one", func(t *testing.T) { huntCluster(t, 1, zootest.Seeds(3)) })
 }
 
 type knownBug struct{ signature, reason string }
@@ -29,8 +29,8 @@ var knownBugs = []knownBug{
 	{guarantees.EmptyStoreHashes, "if no key exists, HashKV includes revisions that a running compaction has not deleted yet"},
 }
 
-// hunt accepts the known bugs in a long hunt, so that it gets past them. A single seed or a plan shows them.
-func hunt(t *testing.T, members int, options ...zootest.Option) {
+// huntCluster accepts the known bugs in a long hunt, so that it gets past them. A single seed or a plan shows them.
+func huntCluster(t *testing.T, members int, options ...zootest.Option) {
 	t.Helper()
 	if flag.Lookup("zoobreak.seeds").Value.String() != "" || flag.Lookup("zoobreak.for").Value.String() != "" {
 		for _, bug := range knownBugs {

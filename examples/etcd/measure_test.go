@@ -48,7 +48,7 @@ func runFresh(t testing.TB, q worker.Request) (*outcome.Outcome, *os.ProcessStat
 func TestThePlansOfTheNewestReleaseShowTheirFindings(t *testing.T) {
 	needTierB(t)
 	for _, name := range []string{"progress-overtaken", "empty-store-hashes", "lost-configuration", "put-twice", "old-database"} {
-		r, err := campaign.LoadRepro(filepath.Join("releases", name+".json"))
+		r, err := hunt.LoadRepro(filepath.Join("releases", name+".json"))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -150,7 +150,7 @@ func (x *Replay) anyFinding(out *outcome.Outcome) (outcome.Finding, bool) {
 	if len(all) == 0 {
 		return outcome.Finding{}, false
 	}
-	return campaign.Telling(all), true
+	return hunt.Telling(all), true
 }
 
 // describe completes a sentence about a run.

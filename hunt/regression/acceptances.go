@@ -37,7 +37,7 @@ func (r *Result) acceptances() (lines []string, unused []reports.Warning) {
 		case isWarning || isDefect || p == verdict.OfClass(p.Rule(), outcome.Limitation): // it may be rare, and is spelled correctly
 			lines = append(lines, fmt.Sprintf("Accepted: %s, not seen%s", p, why))
 		case a.Standing:
-			lines = append(lines, fmt.Sprintf("Not needed by this test: %s, which %s accepts. If no test needs it, remove it.", p, campaign.AcceptedFile))
+			lines = append(lines, fmt.Sprintf("Not needed by this test: %s, which %s accepts. If no test needs it, remove it.", p, hunt.AcceptedFile))
 		default:
 			const text = "%q is accepted, and no finding matches it; correct or remove it, or it will hide a future failure"
 			unused = append(unused, Warning(warnings.AcceptanceUnused, a.Rule, text, a.Rule))

@@ -18,12 +18,12 @@ import (
 const faultFreeSeeds = 3
 
 // failsWithoutFaults takes a failure. For the first one it makes the control runs, and sets r.FaultFree if they all fail.
-func (r *Result) failsWithoutFaults(f campaign.Found, pool *worker.Pool) bool {
+func (r *Result) failsWithoutFaults(f hunt.Found, pool *worker.Pool) bool {
 	if r.controlled || !r.Existing || r.Expects(f.Finding) {
 		return r.FaultFree != nil
 	}
 	r.controlled = true
-	var first *campaign.Found
+	var first *hunt.Found
 	for seed := range uint64(faultFreeSeeds) {
 		control := r.failureWithoutFaults(f.Scenario, seed+1, pool)
 		if control == nil {
@@ -36,8 +36,8 @@ func (r *Result) failsWithoutFaults(f campaign.Found, pool *worker.Pool) bool {
 }
 
 // failureWithoutFaults returns nil if the run passes, or cannot be made.
-func (t *Test) failureWithoutFaults(s *scenarios.Scenario, seed uint64, pool *worker.Pool) *campaign.Found {
-	plan, o, err := campaign.Baseline(pool, s, seed)
+func (t *Test) failureWithoutFaults(s *scenarios.Scenario, seed uint64, pool *worker.Pool) *hunt.Found {
+	plan, o, err := hunt.Baseline(pool, s, seed)
 	if err != nil || o.Verdict != outcome.Fail {
 		return nil
 	}
@@ -46,7 +46,7 @@ func (t *Test) failureWithoutFaults(s *scenarios.Scenario, seed uint64, pool *wo
 	if i < 0 {
 		return nil
 	}
-	found := campaign.Seen(s, plan, o, findings[i])
+	found := hunt.Seen(s, plan, o, findings[i])
 	found.Reproduced, found.Of, found.Variants = 1, 1, 1
 	return &found
 }

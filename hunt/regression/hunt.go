@@ -14,8 +14,8 @@ import (
 
 // Seeds is what the hunt of a test has come to.
 type Seeds struct {
-	campaign.Summary
-	Config  campaign.Config
+	hunt.Summary
+	Config  hunt.Config
 	Verdict verdict.Verdict
 
 	inconclusive inconclusiveRuns
@@ -25,7 +25,7 @@ type Seeds struct {
 
 // Finding is a failure of the seeds.
 type Finding struct {
-	campaign.Found
+	hunt.Found
 	File string // that keeps its plan; empty if it is unconfirmed, or could not be saved
 	Err  error  // of keeping it
 
@@ -34,7 +34,7 @@ type Finding struct {
 
 func (t *Test) policy() verdict.GoTest { return verdict.GoTest{Checkers: t.Checkers, Expect: t.Expect} }
 
-func (r *Result) hunt(ctx context.Context, c campaign.Config) error {
+func (r *Result) hunt(ctx context.Context, c hunt.Config) error {
 	s := &Seeds{Config: c, drafts: map[string]string{}}
 	r.Seeds, s.untested.left = s, min(controlAfter, c.Runs())
 	c.Accept, c.Wanted = r.Patterns(), string(r.Expect)
@@ -48,7 +48,7 @@ func (r *Result) hunt(ctx context.Context, c campaign.Config) error {
 		hunting, stop = context.WithCancel(ctx)
 	}
 	defer stop()
-	c.Listen.Seen = func(f campaign.Found) {
+	c.Listen.Seen = func(f hunt.Found) {
 		if r.failsWithoutFaults(f, c.Pool) {
 			stop()
 		} else {
@@ -98,7 +98,7 @@ func (r *Result) withSavedPlans(results []verdict.Result) []verdict.Result {
 }
 
 // saveDraft comes before a finding is announced, so that a test which is ended at that moment has not lost it.
-func (r *Result) saveDraft(f campaign.Found) {
+func (r *Result) saveDraft(f hunt.Found) {
 	if f.Plan == nil || r.Expects(f.Finding) || r.tolerates(f) || r.planShows(f) || r.Seeds.drafts[f.Finding.Signature] != "" {
 		return
 	}
@@ -107,20 +107,20 @@ func (r *Result) saveDraft(f campaign.Found) {
 	}
 }
 
-func (t *Test) tolerates(f campaign.Found) bool {
+func (t *Test) tolerates(f hunt.Found) bool {
 	return slices.Contains(t.Tolerated, f.Finding.Rule) && !t.Expects(f.Finding)
 }
 
-func (r *Result) planShows(f campaign.Found) bool {
+func (r *Result) planShows(f hunt.Found) bool {
 	return slices.ContainsFunc(r.Plans, func(p Plan) bool {
-		return p.Decides && campaign.AreAlike(p.Found, f)
+		return p.Decides && hunt.AreAlike(p.Found, f)
 	})
 }
 
 // keepFindings keeps the most informative finding. A test that keeps going keeps them all.
-func (r *Result) keepFindings(ctx context.Context, found []campaign.Found) {
+func (r *Result) keepFindings(ctx context.Context, found []hunt.Found) {
 	found = slices.DeleteFunc(found, r.tolerates)
-	slices.SortStableFunc(found, func(a, b campaign.Found) int { return r.rank(a) - r.rank(b) })
+	slices.SortStableFunc(found, func(a, b hunt.Found) int { return r.rank(a) - r.rank(b) })
 	for i, f := range withCrashesTogether(found) {
 		x, signature := Finding{Found: f}, f.Finding.Signature
 		switch {
@@ -138,7 +138,7 @@ func (r *Result) keepFindings(ctx context.Context, found []campaign.Found) {
 }
 
 // rank puts last what is expected, the defect of a library, and a goroutine that waits for ever, which is often a consequence.
-func (t *Test) rank(f campaign.Found) int {
+func (t *Test) rank(f hunt.Found) int {
 	if t.Expects(f.Finding) || f.Finding.Defect != "" || f.Finding.Rule == programs.Stuck && f.Scenario.HasInProcessGuests() {
 		return 1
 	}

@@ -14,13 +14,13 @@ import (
 
 // Keep saves the plan of a finding beside those that are there, in place of its draft if it has one. It measures the neighbors
 // afterwards, so that the plan outlives a test that is killed meanwhile. There is no file if the plan could not be saved.
-func (t *Test) Keep(ctx context.Context, pool *worker.Pool, f campaign.Found, draft string) (file string, err error) {
+func (t *Test) Keep(ctx context.Context, pool *worker.Pool, f hunt.Found, draft string) (file string, err error) {
 	file, _, err = t.keep(ctx, pool, f, draft)
 	return file, err
 }
 
 // keep is Keep, and says whether it has made the file.
-func (t *Test) keep(ctx context.Context, pool *worker.Pool, f campaign.Found, draft string) (file string, isNew bool, err error) {
+func (t *Test) keep(ctx context.Context, pool *worker.Pool, f hunt.Found, draft string) (file string, isNew bool, err error) {
 	r := t.WithOriginal(f)
 	remove(draft)
 	file, isNew, err = t.write(r, f)
@@ -34,25 +34,25 @@ func (t *Test) keep(ctx context.Context, pool *worker.Pool, f campaign.Found, dr
 }
 
 // Rewrite replaces a file with a plan and the rate of its neighbors.
-func (t *Test) Rewrite(ctx context.Context, pool *worker.Pool, file string, r *campaign.Repro, f campaign.Found) (err error) {
+func (t *Test) Rewrite(ctx context.Context, pool *worker.Pool, file string, r *hunt.Repro, f hunt.Found) (err error) {
 	if o := t.neighborOptions(f, "keeping the plan", neighbors.Always); o.When != neighbors.Never && !t.Unmeasured && ctx.Err() == nil {
 		err = r.Measure(ctx, pool, o)
 	}
 	if ctx.Err() != nil { // a plan is useful without a rate
 		err = nil
 	}
-	return errors.Join(err, campaign.WriteFile(file, r.JSON()))
+	return errors.Join(err, hunt.WriteFile(file, r.JSON()))
 }
 
 // WithOriginal returns the plan of a finding as it is kept.
-func (t *Test) WithOriginal(f campaign.Found) *campaign.Repro {
+func (t *Test) WithOriginal(f hunt.Found) *hunt.Repro {
 	r := t.Repro(f)
 	r.Neighbors = &neighbors.Stored{Original: f.Original}
 	return r
 }
 
 // write makes the folder too. Real processes must not see that appear during a hunt, so for them it gets a mark.
-func (t *Test) write(r *campaign.Repro, f campaign.Found) (file string, isNew bool, err error) {
+func (t *Test) write(r *hunt.Repro, f hunt.Found) (file string, isNew bool, err error) {
 	file = t.PlanFile(f, r)
 	if len(f.Scenario.Commands()) > 0 {
 		err = ownfiles.MakeDir(filepath.Dir(file), ownfiles.Shared)

@@ -47,7 +47,7 @@ func (r *Result) Pass() Pass {
 func (r *Result) headline() string {
 	s := r.Seeds
 	text := count(s.Runs-s.Unknown, "seed")
-	passed := func(p Plan) bool { return p.State == campaign.Fixed || p.State == campaign.Expected }
+	passed := func(p Plan) bool { return p.State == hunt.Fixed || p.State == hunt.Expected }
 	if plans := len(r.Plans) - len(slices.DeleteFunc(slices.Clone(r.Plans), passed)); plans > 0 {
 		text = count(plans, "saved plan") + " and " + text
 	}
@@ -143,7 +143,7 @@ func (s *Seeds) patternFaults() []string {
 }
 
 // Extent counts the runs of a hunt, and its seeds if some had several runs.
-func Extent(s campaign.Summary) string {
+func Extent(s hunt.Summary) string {
 	switch {
 	case s.FurtherRuns == 0:
 		return Runs(s.Runs)
@@ -154,7 +154,7 @@ func Extent(s campaign.Summary) string {
 }
 
 // LeftOut returns the line that names the seeds which a hunt has left out, or "".
-func LeftOut(s campaign.Summary) string {
+func LeftOut(s hunt.Summary) string {
 	var ranges []string
 	for _, r := range s.LeftOut {
 		ranges = append(ranges, fmt.Sprintf("%d..%d", r.From, r.To))

@@ -22,8 +22,8 @@ import (
 )
 
 // passOf returns the result of a hunt with these runs, in each of which two properties and the usual checks were judged.
-func passOf(accept []string, runs ...campaign.Run) *Result {
-	hunt := campaign.Result{Program: campaign.Program{Accept: accept}}
+func passOf(accept []string, runs ...hunt.Run) *Result {
+	tally := hunt.Result{Program: hunt.Program{Accept: accept}}
 	for _, x := range runs {
 		x.Verdict = cmp.Or(x.Verdict, outcome.Pass)
 		x.Examined = map[string]int{"processes": 1, "belief": 1, "grants": 1, "waiters": 1, "always": 1}
@@ -31,9 +31,9 @@ func passOf(accept []string, runs ...campaign.Run) *Result {
 		x.Recipes = &recorded.Recipes{Properties: recorded.ListOf([]recorded.Property{
 			{Kind: recorded.Always, Name: "balanced", Judged: 1}, {Kind: recorded.Always, Name: "sorted", Judged: 1},
 		})}
-		hunt.Add(x)
+		tally.Add(x)
 	}
-	r := &Result{Test: &Test{}, Seeds: &Seeds{Summary: hunt.Summary()}}
+	r := &Result{Test: &Test{}, Seeds: &Seeds{Summary: tally.Summary()}}
 	for _, pattern := range accept {
 		r.Accepted = append(r.Accepted, Acceptance{Rule: pattern})
 	}
@@ -41,11 +41,11 @@ func passOf(accept []string, runs ...campaign.Run) *Result {
 }
 
 func TestAPassDoesNotClaimWhatWasAccepted(t *testing.T) {
-	clean := passOf(nil, campaign.Run{})
+	clean := passOf(nil, hunt.Run{})
 	assert.Contains(t, clean.Pass().Lines, `Checked: "balanced", "sorted", mutual exclusion, stalls, crashes, hangs.`)
 	assert.Contains(t, clean.Seeds.Scope.Checked, correct.Checker("belief"))
 
-	r := passOf([]string{"ME-belief [limitation]", "sorted"}, campaign.Run{}, campaign.Run{Verdict: outcome.Fail, Seen: []campaign.Sight{
+	r := passOf([]string{"ME-belief [limitation]", "sorted"}, hunt.Run{}, hunt.Run{Verdict: outcome.Fail, Seen: []hunt.Sight{
 		{Checker: "belief", Rule: "ME-belief", Signature: "ME-belief: overlap", Class: outcome.Limitation},
 		{Checker: "always", Rule: "always", Signature: "always: sorted", Class: outcome.Bug},
 	}})
@@ -58,7 +58,7 @@ func TestAPassDoesNotClaimWhatWasAccepted(t *testing.T) {
 }
 
 func TestAPassNamesWhatWasExcusedAndDoesNotClaimWhatIsInDoubt(t *testing.T) {
-	lines := passOf(nil, campaign.Run{Seed: scenarios.Seed{Root: 7}, Ledger: []recorded.Entry{
+	lines := passOf(nil, hunt.Run{Seed: scenarios.Seed{Root: 7}, Ledger: []recorded.Entry{
 		{Checker: "grants", Count: 2, Ruling: recorded.Harmless, Excuse: recorded.Excused{Name: "fenced", Count: 2, Many: "overlaps", Seed: "7"}},
 		{Checker: "processes", Count: 1, Ruling: recorded.Doubted},
 	}}).Pass().Lines
@@ -66,16 +66,16 @@ func TestAPassNamesWhatWasExcusedAndDoesNotClaimWhatIsInDoubt(t *testing.T) {
 }
 
 func TestAPassQuotesAnExcusedErrorOfTheLowestSeed(t *testing.T) {
-	excused := func(seed, text string) campaign.Run {
+	excused := func(seed, text string) hunt.Run {
 		x := recorded.Excused{Name: "during-fault", Count: 1, Many: "failed calls", Seed: seed, Error: text}
-		return campaign.Run{Ledger: []recorded.Entry{{Count: 1, Ruling: recorded.Harmless, Excuse: x}}}
+		return hunt.Run{Ledger: []recorded.Entry{{Count: 1, Ruling: recorded.Harmless, Excuse: x}}}
 	}
 	lines := passOf(nil, excused("10", "the connection is closed"), excused("9", "no\nroute")).Pass().Lines
 	assert.Contains(t, lines, `Excused: 2 failed calls such as "no route" (during-fault, as in seed 9).`)
 }
 
 func TestAPassGivesTheJudgedShareIfThatIsUnderAHalf(t *testing.T) {
-	r := passOf(nil, campaign.Run{})
+	r := passOf(nil, hunt.Run{})
 	r.Seeds.Recipes.Properties = recorded.ListOf([]recorded.Property{
 		{Kind: recorded.Attempt, Name: "put", Judged: 8, Failed: 2, Excusable: 6},
 		{Kind: recorded.Within, Name: "served", Judged: 10, Excusable: 5},
@@ -84,7 +84,7 @@ func TestAPassGivesTheJudgedShareIfThatIsUnderAHalf(t *testing.T) {
 }
 
 func TestAnAcceptedWarningIsNamedAndNotShown(t *testing.T) {
-	run := campaign.Run{Warnings: []history.Warning{
+	run := hunt.Run{Warnings: []history.Warning{
 		{Kind: "other-session-timeout"}, {Kind: "no-disk"}, {Kind: "retry-storm", Subject: "refused"}, {Kind: "retry-storm", Subject: "reset"},
 	}}
 	r := passOf([]string{"retry-storm: refused", "retry-strom"}, run)
@@ -105,10 +105,10 @@ func TestAnAcceptedWarningIsNamedAndNotShown(t *testing.T) {
 
 func TestAWarningOfTheHuntFailsOnlyAStrictTest(t *testing.T) {
 	fails := func(kind history.WarningKind, strict []string, accept ...string) bool {
-		hunt := campaign.Result{Program: campaign.Program{Scenarios: []string{"s"}, Strict: strict, Accept: accept}}
-		hunt.Add(campaign.Run{Scenario: "s", Verdict: outcome.Pass})
-		hunt.Warnings = []reports.Warning{{Scenario: "s", Warning: history.Warning{Kind: kind}}}
-		s := hunt.Summary()
+		tally := hunt.Result{Program: hunt.Program{Scenarios: []string{"s"}, Strict: strict, Accept: accept}}
+		tally.Add(hunt.Run{Scenario: "s", Verdict: outcome.Pass})
+		tally.Warnings = []reports.Warning{{Scenario: "s", Warning: history.Warning{Kind: kind}}}
+		s := tally.Summary()
 		return verdict.GoTest{}.Decide(s.Results()).Status != verdict.Pass
 	}
 	assert.True(t, fails("finding-unrepeated", []string{"s"}))
@@ -120,7 +120,7 @@ func TestAWarningOfTheHuntFailsOnlyAStrictTest(t *testing.T) {
 func TestAPassNamesItsLargestGap(t *testing.T) {
 	s := scenarios.Guests("s", 3, 2, 4*time.Second, 10*time.Second, func(*guest.Process, []workloads.Op) {})
 	s.Production = true
-	r := passOf(nil, campaign.Run{})
+	r := passOf(nil, hunt.Run{})
 	r.Advice = Advice{Restarts: "add kills", Thorough: "add thorough"}
 	r.Seeds.Config.Scenarios, r.Seeds.Faults["cut"] = []*scenarios.Scenario{s}, outcome.Totals{Armed: 1, Fired: 1}
 	assert.Equal(t, "Not tested: restarts of your program; add kills.", r.gaps()[0])
@@ -129,7 +129,7 @@ func TestAPassNamesItsLargestGap(t *testing.T) {
 }
 
 func TestUndecidedRunsDoNotLowerTheBound(t *testing.T) {
-	r := Result{Test: &Test{}, Seeds: &Seeds{Summary: campaign.Summary{Runs: 200, Unknown: 190, Vacuous: 4}}}
+	r := Result{Test: &Test{}, Seeds: &Seeds{Summary: hunt.Summary{Runs: 200, Unknown: 190, Vacuous: 4}}}
 	p := r.Pass()
 	assert.Equal(t, "10 seeds (4 vacuous) passed", p.Headline)
 	assert.Contains(t, p.Lines, "Bugs rarer than 1 in 2 seeds may remain.")
@@ -139,7 +139,7 @@ func TestUndecidedRunsDoNotLowerTheBound(t *testing.T) {
 func TestAPassWarnsIfMostKillsMissed(t *testing.T) {
 	warningsOf := func(pattern string, planned, fired int) (messages []string) {
 		counts := map[string]outcome.Totals{pattern: {Armed: planned, Fired: fired}}
-		r := passOf(nil, campaign.Run{PatternFaults: counts})
+		r := passOf(nil, hunt.Run{PatternFaults: counts})
 		for _, w := range r.untested() {
 			assert.Equal(t, warnings.FaultUntested, w.Kind)
 			messages = append(messages, w.Message)

@@ -11,7 +11,7 @@ import (
 )
 
 // ThreadLines says how much of the user's code slow threads have reached. If verbose, it names points that had no delay.
-func ThreadLines(s campaign.Summary, verbose bool) []string {
+func ThreadLines(s hunt.Summary, verbose bool) []string {
 	const mostNamed = 10
 	points := s.ThreadPoints
 	if len(points) == 0 {

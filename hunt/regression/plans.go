@@ -20,24 +20,24 @@ import (
 
 // Plan is a saved plan, and what has become of it.
 type Plan struct {
-	campaign.Kept
+	hunt.Kept
 	Err   error // why it is Unreadable, if its run is the cause and not its file
-	Repro *campaign.Repro
+	Repro *hunt.Repro
 	Pool  *worker.Pool
 	Exact *outcome.Outcome // the run of the plan itself
-	Note  string           // set if it was judged by its signature: see campaign.Replay
+	Note  string           // set if it was judged by its signature: see hunt.Replay
 	// Found has the run that counts, which may be a neighbor's, and its finding if it fails.
-	Found    campaign.Found
+	Found    hunt.Found
 	Decides  bool // it fails, with a finding that the test does not ignore
 	Warnings []reports.Warning
 }
 
 // Examine runs a plan, and if it passes its neighbors. R is nil if the plan is to be read from the file.
-func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when neighbors.When) Plan {
-	p := Plan{Kept: campaign.Kept{File: file, State: campaign.Unreadable}, Repro: r}
+func (t *Test) Examine(ctx context.Context, file string, r *hunt.Repro, when neighbors.When) Plan {
+	p := Plan{Kept: hunt.Kept{File: file, State: hunt.Unreadable}, Repro: r}
 	var err error
 	if r == nil {
-		p.Repro, err = campaign.ReproOf(file)
+		p.Repro, err = hunt.ReproOf(file)
 	}
 	if err == nil {
 		p.Found.Scenario, p.Pool, err = t.Open(p.Repro)
@@ -59,7 +59,7 @@ func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when
 		return p
 	}
 	p.Test, p.State, p.Says, p.Neighbors, p.Exact, p.Note = s.Name, c.State, c.Says, c.Evidence, c.Exact, c.Note
-	p.Found, p.Decides = campaign.Seen(s, c.Plan, c.Outcome, c.Finding), c.State == campaign.Fails && t.Expect == ""
+	p.Found, p.Decides = hunt.Seen(s, c.Plan, c.Outcome, c.Finding), c.State == hunt.Fails && t.Expect == ""
 	p.Found.Reproduced, p.Found.Of, p.Found.Variants = 1, 1, 1
 	t.weighFindings(&p)
 	for _, w := range c.Exact.Warnings { // these stand for findings, so a plan that passes must not be silent about them
@@ -67,7 +67,7 @@ func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when
 			p.Warnings = append(p.Warnings, inSavedPlan(w))
 		}
 	}
-	if p.State != campaign.Fails && t.Expect == "" {
+	if p.State != hunt.Fails && t.Expect == "" {
 		for _, w := range c.Asides {
 			w.Message = "in a neighbor of a saved plan, " + w.Message
 			p.Warnings = append(p.Warnings, reports.Warning{Warning: w})
@@ -80,7 +80,7 @@ func (t *Test) Examine(ctx context.Context, file string, r *campaign.Repro, when
 func (t *Test) weighFindings(p *Plan) {
 	for _, f := range p.Found.Outcome.Findings() {
 		if t.Expect != "" && t.Expect.Decides(f) && verdict.Reported(t.Patterns(), f, true) && (!p.Decides || !t.Expects(f)) {
-			p.State, p.Found.Finding, p.Decides = campaign.Fails, f, true
+			p.State, p.Found.Finding, p.Decides = hunt.Fails, f, true
 		}
 		if w := verdict.HiddenBug(f); verdict.HidesBug(t.Patterns(), f) && !t.Expects(f) {
 			p.Warnings = append(p.Warnings, inSavedPlan(w))
@@ -89,7 +89,7 @@ func (t *Test) weighFindings(p *Plan) {
 }
 
 // neighborOptions returns the options for one plan. Its lines of progress begin with why.
-func (t *Test) neighborOptions(f campaign.Found, why string, when neighbors.When) neighbors.Options {
+func (t *Test) neighborOptions(f hunt.Found, why string, when neighbors.When) neighbors.Options {
 	o := t.Neighbors
 	o.Scenario, o.When, o.Accepted = f.Scenario, min(o.When, when), slices.Concat(t.Patterns(), t.Tolerated)
 	o.Budget = f.Budget
@@ -114,7 +114,7 @@ func (r *Result) runPlans(ctx context.Context, files []string, seedsFollow bool)
 	}
 	for i, file := range slices.Repeat(files, rounds) {
 		r.Progress(fmt.Sprintf("saved plan %d of %d", i%len(files)+1, len(files)))
-		p := Plan{Kept: campaign.Kept{File: file, State: campaign.Unreadable}, Err: ctx.Err()}
+		p := Plan{Kept: hunt.Kept{File: file, State: hunt.Unreadable}, Err: ctx.Err()}
 		if p.Err == nil {
 			p = r.Examine(ctx, file, nil, when)
 		}
@@ -124,7 +124,7 @@ func (r *Result) runPlans(ctx context.Context, files []string, seedsFollow bool)
 		if p.Decides {
 			p.Found.FindCause(p.Pool)
 		}
-		decided = p.State == campaign.Unreadable || p.Decides && (r.Expect != "" || !r.KeepGoing)
+		decided = p.State == hunt.Unreadable || p.Decides && (r.Expect != "" || !r.KeepGoing)
 		if decided || i < len(files) {
 			r.Plans, r.Warnings = append(r.Plans, p), append(r.Warnings, p.Warnings...)
 		}
@@ -137,14 +137,14 @@ func (r *Result) runPlans(ctx context.Context, files []string, seedsFollow bool)
 
 // Strays returns a warning for each plan in a folder that no test runs, because of its file's name.
 func Strays(folder string) (all []reports.Warning) {
-	plans, _ := campaign.PlansIn(folder) // whoever runs them reports an error
+	plans, _ := hunt.PlansIn(folder) // whoever runs them reports an error
 	entries, _ := os.ReadDir(folder)
 	for _, e := range entries {
 		file := filepath.Join(folder, e.Name())
 		if !e.Type().IsRegular() || strings.HasPrefix(e.Name(), ".") || slices.Contains(plans, file) || slices.Contains(plans, folder) {
 			continue
 		}
-		if _, err := campaign.LoadRepro(file); err == nil {
+		if _, err := hunt.LoadRepro(file); err == nil {
 			all = append(all, Warning(warnings.PlanUntested, e.Name(), "no test runs the plan %s, because its name does not end with .json", file))
 		}
 	}

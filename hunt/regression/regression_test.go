@@ -25,27 +25,27 @@ func TestAVacuousRunGetsOnlyItsOwnRemedy(t *testing.T) {
 func keptAfter(t *testing.T, reproduced int, huntErr error) (seeds []string) {
 	dir, s := t.TempDir(), library.All()[0]
 	list := func() (seeds []string) {
-		files, _ := campaign.PlansIn(dir)
+		files, _ := hunt.PlansIn(dir)
 		for _, file := range files {
-			r, err := campaign.LoadRepro(file)
+			r, err := hunt.LoadRepro(file)
 			require.NoError(t, err)
 			seeds = append(seeds, r.Plan.Seed)
 		}
 		return seeds
 	}
 	test := Test{
-		Scenario: s, Repro: func(f campaign.Found) *campaign.Repro { return f.Repro("") },
-		PlanFile: func(_ campaign.Found, r *campaign.Repro) string { return filepath.Join(dir, r.FileName()) },
-		Hunt: func(_ context.Context, c campaign.Config) (campaign.Summary, []campaign.Found, error) {
+		Scenario: s, Repro: func(f hunt.Found) *hunt.Repro { return f.Repro("") },
+		PlanFile: func(_ hunt.Found, r *hunt.Repro) string { return filepath.Join(dir, r.FileName()) },
+		Hunt: func(_ context.Context, c hunt.Config) (hunt.Summary, []hunt.Found, error) {
 			o := &outcome.Outcome{Verdict: outcome.Fail}
-			f := campaign.Seen(s, s.Draw(1), o, outcome.Finding{Rule: "r", Signature: "r: s"})
+			f := hunt.Seen(s, s.Draw(1), o, outcome.Finding{Rule: "r", Signature: "r: s"})
 			c.Listen.Seen(f)
 			require.Equal(t, []string{"1"}, list(), "it is saved at once")
 			f.Plan, f.Reproduced, f.Of = s.Draw(2), reproduced, 1
-			return campaign.SummaryOf(s, o, nil), []campaign.Found{f}, huntErr
+			return hunt.SummaryOf(s, o, nil), []hunt.Found{f}, huntErr
 		},
 	}
-	_, err := test.Run(t.Context(), nil, func() (campaign.Config, error) { return campaign.Config{}, nil })
+	_, err := test.Run(t.Context(), nil, func() (hunt.Config, error) { return hunt.Config{}, nil })
 	require.Equal(t, huntErr, err)
 	return list()
 }

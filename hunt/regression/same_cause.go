@@ -22,7 +22,7 @@ type Listed struct {
 }
 
 // ListByCause keeps the order of findings, except that crashes whose plans have shrunk to the same faults follow the first of them.
-func ListByCause(found []campaign.Told) []Listed {
+func ListByCause(found []hunt.Told) []Listed {
 	list, causes := make([]Listed, len(found)), make([][]fault.Clause, len(found))
 	for i, f := range found {
 		list[i], causes[i] = Listed{i, i}, causeOfCrash(f)
@@ -38,7 +38,7 @@ func ListByCause(found []campaign.Told) []Listed {
 }
 
 // causeOfCrash returns the faults of a crash without their times, or nil for another finding.
-func causeOfCrash(f campaign.Told) (cause []fault.Clause) {
+func causeOfCrash(f hunt.Told) (cause []fault.Clause) {
 	crashes := []string{string(history.Crashed), string(history.GuestPanicked), "background-crash"}
 	if !slices.Contains(crashes, f.Finding.Rule) || f.Finding.Defect != "" || f.Reproduced == 0 {
 		return nil
@@ -58,11 +58,11 @@ func causeOfCrash(f campaign.Told) (cause []fault.Clause) {
 }
 
 // withCrashesTogether orders findings by ListByCause, and says in the report of a later crash which one it belongs to.
-func withCrashesTogether(found []campaign.Found) (ordered []campaign.Found) {
+func withCrashesTogether(found []hunt.Found) (ordered []hunt.Found) {
 	if len(found) < 2 {
 		return found
 	}
-	told := make([]campaign.Told, len(found))
+	told := make([]hunt.Told, len(found))
 	for i, f := range found {
 		told[i] = f.Told()
 	}

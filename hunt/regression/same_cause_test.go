@@ -14,10 +14,10 @@ import (
 
 func TestCrashesWithOneShrunkCauseAreListedTogether(t *testing.T) {
 	s := library.All()[0]
-	found := func(rule, place string, faults ...fault.Clause) campaign.Found {
+	found := func(rule, place string, faults ...fault.Clause) hunt.Found {
 		p := s.Draw(1)
 		p.Faults = faults
-		f := campaign.Seen(s, p, &outcome.Outcome{}, outcome.Finding{Rule: rule, Signature: place})
+		f := hunt.Seen(s, p, &outcome.Outcome{}, outcome.Finding{Rule: rule, Signature: place})
 		f.Reproduced, f.Of = 1, 1
 		return f
 	}
@@ -25,7 +25,7 @@ func TestCrashesWithOneShrunkCauseAreListedTogether(t *testing.T) {
 		return fault.Clause{Kind: fault.Reset, Who: fault.Client(client), At: clock.Span(client * 1e6), On: fault.OnReceiving, Nth: client}
 	}
 	var listed []string
-	for _, f := range withCrashesTogether([]campaign.Found{
+	for _, f := range withCrashesTogether([]hunt.Found{
 		found("process-crash", "parse", cutShort(1)),
 		found("process-crash", "other fault", fault.Clause{Kind: fault.Reset, Who: fault.Client(1)}),
 		found("view-converges", "no crash", cutShort(1)),

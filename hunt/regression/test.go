@@ -30,15 +30,15 @@ type Test struct {
 	Verbose   bool // results have all their details, and notes are shown
 
 	// Open returns the scenario and the workers for a saved plan, or why the test cannot run it.
-	Open func(*campaign.Repro) (*scenarios.Scenario, *worker.Pool, error)
+	Open func(*hunt.Repro) (*scenarios.Scenario, *worker.Pool, error)
 	// Neighbors is completed for each plan. Its When is an upper limit.
 	Neighbors     neighbors.Options
 	ExactUnsigned bool // a plan that does not say what it showed gets no neighbors
 	Unmeasured    bool // the user wants a finding at once, so the neighbors of its plan are not measured
 
-	Repro    func(campaign.Found) *campaign.Repro
-	PlanFile func(campaign.Found, *campaign.Repro) string // where to keep it
-	Hunt     func(context.Context, campaign.Config) (campaign.Summary, []campaign.Found, error)
+	Repro    func(hunt.Found) *hunt.Repro
+	PlanFile func(hunt.Found, *hunt.Repro) string // where to keep it
+	Hunt     func(context.Context, hunt.Config) (hunt.Summary, []hunt.Found, error)
 	Progress func(string)
 
 	silencing []string // the accepted patterns that Shown has needed
@@ -67,17 +67,17 @@ type Result struct {
 	Plans    []Plan            // the saved ones that ran
 	Seeds    *Seeds            // nil if none ran
 	Findings []Finding         // of the seeds, to report in full
-	Others   []campaign.Found  // to name only
+	Others   []hunt.Found      // to name only
 	Warnings []reports.Warning // for Shown
 	// FaultFree is the failure of an existing test that needs no fault. It takes the place of all other findings.
-	FaultFree *campaign.Found
+	FaultFree *hunt.Found
 
 	controlled bool // the runs that decide FaultFree were made
 }
 
 // Run runs the saved plans, and unless one decides the test, the hunt that config returns. Config may be nil. The result
 // is valid beside an error too.
-func (t *Test) Run(ctx context.Context, plans []string, config func() (campaign.Config, error)) (*Result, error) {
+func (t *Test) Run(ctx context.Context, plans []string, config func() (hunt.Config, error)) (*Result, error) {
 	r := &Result{Test: t}
 	if decided := r.runPlans(ctx, plans, config != nil); decided || config == nil {
 		return r, nil
@@ -91,12 +91,12 @@ func (t *Test) Run(ctx context.Context, plans []string, config func() (campaign.
 
 // AcceptStanding adds the acceptances of a file, and returns a warning for each that has expired.
 func (t *Test) AcceptStanding(file string) (notes []reports.Warning, err error) {
-	standing, expired, err := campaign.ReadAcceptances(file, time.Now())
+	standing, expired, err := hunt.ReadAcceptances(file, time.Now())
 	for _, a := range standing {
 		t.Accepted = append(t.Accepted, Acceptance{a.Rule, a.Reason, true})
 	}
 	for _, a := range expired {
-		notes = append(notes, Warning(warnings.AcceptanceExpired, a.Rule, "%s: the acceptance of %s has expired, on %s", campaign.Acceptances, a.Rule, a.Until))
+		notes = append(notes, Warning(warnings.AcceptanceExpired, a.Rule, "%s: the acceptance of %s has expired, on %s", hunt.Acceptances, a.Rule, a.Until))
 	}
 	return notes, err
 }

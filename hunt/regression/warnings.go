@@ -77,7 +77,7 @@ func (r *Result) untested() (all []reports.Warning) {
 	return all
 }
 
-func limitWarning(u campaign.Undecided) reports.Warning {
+func limitWarning(u hunt.Undecided) reports.Warning {
 	w := Warning(warnings.RunUndecided, "limit", "a run is undecided because of a limit of the simulator: %s", u.Limit.What())
 	w.Runs, w.Seed, w.Remedy = u.Runs, u.Seed.String(), u.Limit.Remedy
 	if len(u.Limit.Stack) > 0 {

@@ -13,7 +13,7 @@ import (
 )
 
 // ofRun are the large files that depend on the run alone. Commands replace them and never write into them, so sharing is safe.
-var ofRun = []string{campaign.HistoryFile, campaign.TraceFile, pcapng.File, reports.OutputDir, Measures + ".svg", Measures + ".png"}
+var ofRun = []string{hunt.HistoryFile, hunt.TraceFile, pcapng.File, reports.OutputDir, Measures + ".svg", Measures + ".png"}
 
 // LinkRun gives the directory of a finding the files of another finding of its run. They are hard links, so either directory
 // stays complete when it is copied alone or the other is deleted.

@@ -48,7 +48,7 @@ func writePlot(stem string, draw func(plots.Format) ([]byte, error)) error {
 		if err != nil {
 			return err
 		}
-		if err := campaign.WriteFile(stem+"."+string(format), picture); err != nil {
+		if err := hunt.WriteFile(stem+"."+string(format), picture); err != nil {
 			return err
 		}
 	}
@@ -60,14 +60,14 @@ func Run(dir string, s *scenarios.Scenario, o *outcome.Outcome, command string) 
 	if err := cmp.Or(ownfiles.Check(dir), os.MkdirAll(dir, 0o777)); err != nil {
 		return err
 	}
-	if err := campaign.WriteFile(filepath.Join(dir, campaign.PlanFile), planToSave(o)); err != nil {
+	if err := hunt.WriteFile(filepath.Join(dir, hunt.PlanFile), planToSave(o)); err != nil {
 		return err
 	}
-	if err := campaign.SaveOutcome(dir, o); err != nil {
+	if err := hunt.SaveOutcome(dir, o); err != nil {
 		return err
 	}
 	f := reportOf(s, o, command)
-	return cmp.Or(Plots(dir, f), campaign.Render(dir, f))
+	return cmp.Or(Plots(dir, f), hunt.Render(dir, f))
 }
 
 // planToSave adds to the plan of a run what its real processes saw of this copy of the project, and their architecture.
@@ -84,7 +84,7 @@ func planToSave(o *outcome.Outcome) []byte {
 func reportOf(s *scenarios.Scenario, o *outcome.Outcome, command string) reports.Finding {
 	finding := outcome.Finding{Message: cmp.Or(o.Reason, declared.Seen(o.Recipes), "Every rule that was checked held.")}
 	if all := o.Findings(); len(all) > 0 {
-		finding = campaign.Telling(all)
+		finding = hunt.Telling(all)
 	} else if i := slices.IndexFunc(o.Checks, func(c outcome.Check) bool { return len(c.Excused) > 0 }); i >= 0 {
 		example := o.Checks[i].Excused[0]
 		finding.Message, finding.Evidence = finding.Message+" For example, "+example.Message+".", example.Evidence
@@ -93,6 +93,6 @@ func reportOf(s *scenarios.Scenario, o *outcome.Outcome, command string) reports
 	if err != nil { // a worker that was lost returns none
 		return reports.Finding{Outcome: o, Finding: finding, Command: command}
 	}
-	found := campaign.Seen(s, plan, o, finding)
+	found := hunt.Seen(s, plan, o, finding)
 	return found.Report(command)
 }

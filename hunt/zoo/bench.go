@@ -86,7 +86,7 @@ func (b *Bench) Measure(ctx context.Context, bug bugs.Bug, strategy string) (r R
 		if !h.Found || r.Size != nil || b.Shrink == 0 {
 			continue
 		}
-		shrunk, err := campaign.Triage(b.Pool, f.Scenario, f.Plan, f.Finding.Signature, b.Shrink, 1)
+		shrunk, err := hunt.Triage(b.Pool, f.Scenario, f.Plan, f.Finding.Signature, b.Shrink, 1)
 		if err != nil {
 			return r, err
 		}
@@ -96,20 +96,20 @@ func (b *Bench) Measure(ctx context.Context, bug bugs.Bug, strategy string) (r R
 	return r, nil
 }
 
-func (b *Bench) hunt(ctx context.Context, bug bugs.Bug, strategy string, seed uint64) (h Hunt, f campaign.Found, err error) {
+func (b *Bench) hunt(ctx context.Context, bug bugs.Bug, strategy string, seed uint64) (h Hunt, f hunt.Found, err error) {
 	h.Seed = seed
 	s, err := search.New(strategy, Scenarios(), seed)
 	if err != nil {
 		return h, f, err
 	}
-	err = campaign.Search(ctx, b.memory, s, []string{string(bug)}, func(t search.Try, a worker.Answer) bool {
+	err = hunt.Search(ctx, b.memory, s, []string{string(bug)}, func(t search.Try, a worker.Answer) bool {
 		h.Runs++
 		h.CPU, h.Events, h.Ops = h.CPU+a.CPU, h.Events+a.Outcome.Events, h.Ops+a.Outcome.Ops
 		if concerns(a, []string{string(bug)}) {
 			h.Reached++
 		}
 		if all := a.Outcome.Findings(); len(all) > 0 {
-			f = campaign.Seen(t.Scenario, t.Plan, a.Outcome, campaign.Telling(all))
+			f = hunt.Seen(t.Scenario, t.Plan, a.Outcome, hunt.Telling(all))
 			h.Found, h.Rule, h.Scenario, h.By = true, f.Finding.Rule, t.Scenario.Name, t.By
 		}
 		return h.Found || h.CPU >= b.Budget
@@ -131,7 +131,7 @@ func (e *FalseAlarmError) Error() string {
 }
 
 // control runs the plan without the switch.
-func (b *Bench) control(f campaign.Found) error {
+func (b *Bench) control(f hunt.Found) error {
 	p := *f.Plan
 	p.Bugs = nil
 	out, err := b.Pool.Run(worker.Request{Scenario: p.Scenario, Plan: p.JSON()})

@@ -16,7 +16,7 @@ import (
 // plans, and most switches are in places to which few runs come. What an answer has cost stays with it, so that a hunt
 // is charged for what it would have taken alone.
 type memory struct {
-	campaign.Runner
+	hunt.Runner
 	mu    sync.Mutex
 	known map[[sha256.Size]byte]worker.Answer
 }
@@ -24,11 +24,11 @@ type memory struct {
 // most is how many answers are kept: some hundred megabytes of them. The first ones are those that all hunts share.
 const most = 20_000
 
-func newMemory(r campaign.Runner) *memory {
+func newMemory(r hunt.Runner) *memory {
 	return &memory{Runner: r, known: map[[sha256.Size]byte]worker.Answer{}}
 }
 
-// Ask implements campaign.Runner.
+// Ask implements hunt.Runner.
 func (m *memory) Ask(q worker.Request) (worker.Answer, error) {
 	key := sha256.Sum256(fmt.Appendf(nil, "%s %t %s", q.Scenario, q.Trace, q.Plan))
 	m.mu.Lock()

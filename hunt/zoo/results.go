@@ -50,7 +50,7 @@ func (all Results) Save(file string) error {
 			return err
 		}
 	}
-	return campaign.WriteFile(file, b.Bytes())
+	return hunt.WriteFile(file, b.Bytes())
 }
 
 // With returns the results with one more, which replaces what was known of the same bug and strategy.

@@ -104,7 +104,7 @@ func requireOrder(t require.TestingT, o *causality.Order) {
 }
 
 func lostUpdate(t *testing.T) reports.Finding {
-	f, err := campaign.Open(filepath.Join("..", "page", "testdata", "lost-update"))
+	f, err := hunt.Open(filepath.Join("..", "page", "testdata", "lost-update"))
 	require.NoError(t, err)
 	return f
 }

@@ -32,7 +32,7 @@ func requireGolden(t *testing.T, name, got string) {
 }
 
 func lostUpdate(t *testing.T) reports.Finding {
-	f, err := campaign.Open(filepath.Join("..", "page", "testdata", "lost-update"))
+	f, err := hunt.Open(filepath.Join("..", "page", "testdata", "lost-update"))
 	require.NoError(t, err)
 	f.Command = "zoobreak replay lost-update"
 	return f

@@ -19,7 +19,7 @@ var rewrite = flag.Bool("rewrite", false, "write the golden file instead of comp
 
 // Somebody looks at how a lock was lost, and mistypes now and then.
 func TestAWalk(t *testing.T) {
-	f, err := campaign.Open(filepath.Join("..", "page", "testdata", "lost-update"))
+	f, err := hunt.Open(filepath.Join("..", "page", "testdata", "lost-update"))
 	require.NoError(t, err)
 	w := inspect.Begin(f)
 	var b strings.Builder

@@ -22,8 +22,8 @@ type Plots struct {
 	Font []byte            // of their texts
 }
 
-// hunt is what the template of a campaign shows.
-type hunt struct {
+// huntPage is what the template of a campaign shows.
+type huntPage struct {
 	*reports.Campaign
 	Policy string
 	Style  template.CSS
@@ -36,7 +36,7 @@ func Overview(w io.Writer, c *reports.Campaign, p Plots) error {
 	if p.Font != nil {
 		css += `@font-face { font-family: "Liberation Sans"; src: url(data:font/ttf;base64,` + base64.StdEncoding.EncodeToString(p.Font) + "); }\n"
 	}
-	h := hunt{Campaign: c, Style: template.CSS(css), Plots: map[string]template.HTML{}}
+	h := huntPage{Campaign: c, Style: template.CSS(css), Plots: map[string]template.HTML{}}
 	h.Policy = "default-src 'none'; font-src data:; style-src-attr 'unsafe-inline'; style-src '" + fingerprint(css) + "'"
 	for name, svg := range p.SVG { //tidy:order-free each has its own place
 		h.Plots[name] = template.HTML(svg)

@@ -26,7 +26,7 @@ var rewrite = flag.Bool("rewrite", false, "write the golden files instead of com
 
 // lostUpdate is a finding as a hunt has left it.
 func lostUpdate(t testing.TB) reports.Finding {
-	f, err := campaign.Open(filepath.Join("testdata", "lost-update"))
+	f, err := hunt.Open(filepath.Join("testdata", "lost-update"))
 	require.NoError(t, err)
 	f.Command = "zoobreak replay lost-update"
 	f.Analysis = &reports.Analysis{Alone: reports.Share{Shown: 40, Of: 40}, Cone: causality.ConeOf(f), Runs: 40}

@@ -39,7 +39,7 @@ func transcript(moments []travel.Moment) string {
 
 // A holder that stands still while its session ends, as a hunt has found it: who had what, and when.
 func TestTranscript(t *testing.T) {
-	f, err := campaign.Open(filepath.Join("..", "page", "testdata", "lost-update"))
+	f, err := hunt.Open(filepath.Join("..", "page", "testdata", "lost-update"))
 	require.NoError(t, err)
 	got, file := transcript(travel.Moments(f)), filepath.Join("testdata", "lost-update.txt")
 	if *rewrite {

@@ -46,24 +46,24 @@ func watch(t *testing.T) watched {
 }
 
 // find puts a finding there as a hunt does: its data, and what is made from them.
-func (w watched) find(t *testing.T, name string, change func(*campaign.Record)) {
+func (w watched) find(t *testing.T, name string, change func(*hunt.Record)) {
 	t.Helper()
 	from, to := filepath.Join("..", "page", "testdata", "lost-update"), filepath.Join(w.dir, name)
 	require.NoError(t, os.CopyFS(to, os.DirFS(from)))
-	b, err := os.ReadFile(filepath.Join(from, campaign.FindingFile))
+	b, err := os.ReadFile(filepath.Join(from, hunt.FindingFile))
 	require.NoError(t, err)
-	var r campaign.Record
+	var r hunt.Record
 	require.NoError(t, json.Unmarshal(b, &r))
 	change(&r)
-	require.NoError(t, campaign.WriteFile(filepath.Join(to, campaign.FindingFile), campaign.Encode(r)))
-	f, err := campaign.Open(to)
+	require.NoError(t, hunt.WriteFile(filepath.Join(to, hunt.FindingFile), hunt.Encode(r)))
+	f, err := hunt.Open(to)
 	require.NoError(t, err)
-	require.NoError(t, campaign.Render(to, f))
+	require.NoError(t, hunt.Render(to, f))
 }
 
 // tell leaves word of a hunt.
 func (w watched) tell(t *testing.T, p reports.Progress) {
-	require.NoError(t, campaign.WriteFile(filepath.Join(w.dir, reports.ProgressFile), campaign.Encode(p)))
+	require.NoError(t, hunt.WriteFile(filepath.Join(w.dir, reports.ProgressFile), hunt.Encode(p)))
 }
 
 // ask returns what the server answers to a path that is sent as it stands here.
@@ -114,7 +114,7 @@ func TestWhoMayAsk(t *testing.T) {
 // Whatever is asked for, only files of findings are handed out.
 func TestOnlyFilesOfFindings(t *testing.T) {
 	w := watch(t)
-	w.find(t, "one", func(*campaign.Record) {})
+	w.find(t, "one", func(*hunt.Record) {})
 	write := func(name string) {
 		file := filepath.Join(w.dir, name)
 		require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o777))
@@ -195,15 +195,15 @@ func TestALiveHunt(t *testing.T) {
 	require.Equal(t, 7, x.Hunt.Runs)
 	require.Equal(t, hostile+"\nx\ufffdy", x.Hunt.Account, "a text stays what it is, but for what turns the direction of writing")
 
-	w.find(t, "one", func(r *campaign.Record) { r.Finding.Message, r.Program = hostile, hostile+"\u202e" })
+	w.find(t, "one", func(r *hunt.Record) { r.Finding.Message, r.Program = hostile, hostile+"\u202e" })
 	x = until(func(x told) bool { return len(x.Findings) == 1 && len(x.Findings[0].Files) == 8 })
 	require.Equal(t, hostile, x.Findings[0].Message)
 	require.Equal(t, hostile+"\ufffd: Lost update under a lock (update lost after session loss)", x.Findings[0].Headline)
 	require.Equal(t, "report.html", x.Findings[0].Files[0])
 
-	w.find(t, "another", func(*campaign.Record) {})
+	w.find(t, "another", func(*hunt.Record) {})
 	later := time.Now().Add(time.Minute)
-	require.NoError(t, os.Chtimes(filepath.Join(w.dir, "another", campaign.FindingFile), later, later))
+	require.NoError(t, os.Chtimes(filepath.Join(w.dir, "another", hunt.FindingFile), later, later))
 	x = until(func(x told) bool { return len(x.Findings) == 2 })
 	require.Equal(t, []string{"one", "another"}, []string{x.Findings[0].Dir, x.Findings[1].Dir}, "in the order in which they were found")
 
@@ -215,9 +215,9 @@ func TestALiveHunt(t *testing.T) {
 func TestWhatCannotBeRead(t *testing.T) {
 	w := watch(t)
 	require.NoError(t, os.Mkdir(filepath.Join(w.dir, "half"), 0o777))
-	require.NoError(t, os.WriteFile(filepath.Join(w.dir, "half", campaign.FindingFile), []byte(`{"finding": {`), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(w.dir, "half", hunt.FindingFile), []byte(`{"finding": {`), 0o666))
 	require.NoError(t, os.WriteFile(filepath.Join(w.dir, reports.ProgressFile), []byte(`[]`), 0o666))
-	w.find(t, "whole", func(r *campaign.Record) { r.Finding = outcome.Finding{} })
+	w.find(t, "whole", func(r *hunt.Record) { r.Finding = outcome.Finding{} })
 	x := w.listen(t)()
 	require.Nil(t, x.Hunt)
 	require.Len(t, x.Findings, 1)
@@ -247,7 +247,7 @@ func TestOnlyTheIndexOfACampaign(t *testing.T) {
 	w := watch(t)
 	require.NoError(t, os.WriteFile(filepath.Join(w.dir, reports.CampaignPage), []byte("the page"), 0o666))
 	require.Equal(t, 404, w.ask("GET", "localhost", "/"+w.token+"/index.html").Code)
-	require.NoError(t, campaign.SaveOverview(w.dir, &reports.Campaign{}))
+	require.NoError(t, hunt.SaveOverview(w.dir, &reports.Campaign{}))
 	require.Equal(t, "the page", w.ask("GET", "localhost", "/"+w.token+"/index.html").Body.String())
 }
 

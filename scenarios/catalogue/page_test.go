@@ -63,7 +63,7 @@ func TestPageOfNaiveReports(t *testing.T) {
 		out, _ := scenarios.Run(p.Naive, plan, scenarios.Options{History: true})
 		i := slices.IndexFunc(out.Findings(), func(f outcome.Finding) bool { return f.Rule == p.Rule })
 		require.GreaterOrEqual(t, i, 0, p.ID)
-		found := campaign.Found{Scenario: p.Naive, Finding: out.Findings()[i], Original: plan, Plan: plan, Outcome: out}
+		found := hunt.Found{Scenario: p.Naive, Finding: out.Findings()[i], Original: plan, Plan: plan, Outcome: out}
 		fmt.Fprintf(&b, "\n== %s\n%s", p.ID, abridged(t, found.Report(""), explained))
 	}
 	isPage(t, "testdata/naive-reports.txt", b.String())

@@ -50,8 +50,8 @@ func TestASavedRunIsJudgedLikeTheRun(t *testing.T) {
 func savedWithoutResults(t *testing.T, ran *outcome.Outcome) *outcome.Outcome {
 	dir, bare := t.TempDir(), *ran
 	bare.Checks, bare.Verdict = nil, outcome.Pass
-	require.NoError(t, campaign.SaveOutcome(dir, &bare))
-	saved, err := campaign.LoadOutcome(dir)
+	require.NoError(t, hunt.SaveOutcome(dir, &bare))
+	saved, err := hunt.LoadOutcome(dir)
 	require.NoError(t, err)
 	return saved
 }

@@ -69,7 +69,7 @@ func TestHuntsWithKillsAndClocks(t *testing.T) {
 			zootest.Hunt(t, c.breaks, c.program, zootest.Judge(growing.Checker()), zootest.Expect("ID-grows: seen by a program"))
 			saved, _ := filepath.Glob("testdata/zoobreak/*.json")
 			require.Len(t, saved, 1)
-			r, err := campaign.LoadRepro(saved[0])
+			r, err := hunt.LoadRepro(saved[0])
 			require.NoError(t, err)
 			require.Len(t, r.Plan.Faults, 1)
 			require.Contains(t, c.by, r.Plan.Faults[0].Kind)

@@ -439,10 +439,10 @@ func TestALimitIsNamedAndHidesNoBug(t *testing.T) {
 	}
 }
 
-func huntOf(t *testing.T, pool *worker.Pool, name string) (s campaign.Summary, notices string) {
+func huntOf(t *testing.T, pool *worker.Pool, name string) (s hunt.Summary, notices string) {
 	var b strings.Builder
 	pool.Notices = &b
-	s, found, err := campaign.Hunt(t.Context(), campaign.Config{Scenarios: []*scenarios.Scenario{scenarioNamed(name)}, From: 1, To: 2, Pool: pool})
+	s, found, err := hunt.Hunt(t.Context(), hunt.Config{Scenarios: []*scenarios.Scenario{scenarioNamed(name)}, From: 1, To: 2, Pool: pool})
 	require.NoError(t, err)
 	require.Empty(t, found)
 	return s, b.String()
@@ -466,7 +466,7 @@ func TestAHuntFindsABugBehindASharedConnection(t *testing.T) {
 	l, _ := out.Undecided()
 	require.Equal(t, history.SharedConnection, l.Kind)
 
-	_, found, err := campaign.Hunt(t.Context(), campaign.Config{Scenarios: []*scenarios.Scenario{s}, From: 1, To: 1, Pool: pool})
+	_, found, err := hunt.Hunt(t.Context(), hunt.Config{Scenarios: []*scenarios.Scenario{s}, From: 1, To: 1, Pool: pool})
 	require.NoError(t, err)
 	require.NotEmpty(t, found)
 	require.Equal(t, "service-recovers", found[0].Finding.Rule)

@@ -43,7 +43,7 @@ func busyOnce(p *guest.Process) {
 	<-p.Context().Done()
 }
 
-// inProcess is a campaign.Runner without workers.
+// inProcess is a hunt.Runner without workers.
 type inProcess struct {
 	s    *scenarios.Scenario
 	turn chan struct{}
@@ -81,7 +81,7 @@ func TestASweepReachesEveryCrashPoint(t *testing.T) {
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	require.NoError(t, campaign.Search(ctx, inProcess{s, make(chan struct{}, 1)}, faultFree{strategy}, nil, take))
+	require.NoError(t, hunt.Search(ctx, inProcess{s, make(chan struct{}, 1)}, faultFree{strategy}, nil, take))
 	require.Subset(t, want, []string{"diskcall 2", "netwrite 2", "syncpoint 2"})
 	require.ElementsMatch(t, want, fired)
 }

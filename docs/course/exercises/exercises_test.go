@@ -24,10 +24,10 @@ import (
 	"github.com/zoobreak/zoobreak/workloads/drill"
 )
 
-func TestOrder(t *testing.T) { hunt(t, course.Ordering(Order), 20) }
+func TestOrder(t *testing.T) { huntSeeds(t, course.Ordering(Order), 20) }
 
 func TestCounter(t *testing.T) {
-	hunt(t, world("B07", drill.Count(func(ctx context.Context, c client.Client, node client.Path) (drill.Opened[drill.Counter], error) {
+	huntSeeds(t, world("B07", drill.Count(func(ctx context.Context, c client.Client, node client.Path) (drill.Opened[drill.Counter], error) {
 		n, err := naive.OpenRecounted(ctx, c, node)
 		return drill.Opened[drill.Counter]{Use: yours{n, c, node}}, err
 	})), 300)
@@ -45,7 +45,7 @@ func (y yours) Add(ctx context.Context, delta int64) (int64, error) {
 }
 
 func TestLock(t *testing.T) {
-	hunt(t, world("B14", drill.Turns(func(c client.Client, dir client.Path) func(context.Context) (*drill.Held, error) {
+	huntSeeds(t, world("B14", drill.Turns(func(c client.Client, dir client.Path) func(context.Context) (*drill.Held, error) {
 		return func(ctx context.Context) (*drill.Held, error) {
 			c.Create(ctx, dir, nil, client.Persistent)
 			node, err := Acquire(ctx, c, dir)
@@ -84,7 +84,7 @@ func TestLeader(t *testing.T) {
 		}}
 	}))
 	s.Faults.Kinds = []fault.Kind{fault.Kill, fault.Restart}
-	hunt(t, s, 100)
+	huntSeeds(t, s, 100)
 }
 
 func TestBarrier(t *testing.T) {
@@ -102,7 +102,7 @@ func TestBarrier(t *testing.T) {
 		}
 		return ops
 	}
-	hunt(t, s, 100)
+	huntSeeds(t, s, 100)
 }
 
 // meet goes to where Meet waits for the others, and leaves when all leave.
@@ -130,7 +130,7 @@ func meet(ctx context.Context, c client.Client, dir, round client.Path) (leave f
 }
 
 func TestQueue(t *testing.T) {
-	hunt(t, world("B06", drill.Items(func(ctx context.Context, c client.Client, dir client.Path) (*drill.Queue, error) {
+	huntSeeds(t, world("B06", drill.Items(func(ctx context.Context, c client.Client, dir client.Path) (*drill.Queue, error) {
 		c.Create(ctx, dir, nil, client.Persistent)
 		return &drill.Queue{
 			Put: func(ctx context.Context, data []byte, _ int64) error {
@@ -155,7 +155,7 @@ func world(id string, program *workloads.Program) *scenarios.Scenario {
 }
 
 // hunt runs seeds until one fails, makes its plan small, and tells what happens in it.
-func hunt(t *testing.T, s *scenarios.Scenario, seeds uint64) {
+func huntSeeds(t *testing.T, s *scenarios.Scenario, seeds uint64) {
 	t.Helper()
 	for seed := uint64(1); seed <= seeds; seed++ {
 		plan := s.Draw(seed)
@@ -163,7 +163,7 @@ func hunt(t *testing.T, s *scenarios.Scenario, seeds uint64) {
 		if len(out.Findings()) == 0 {
 			continue
 		}
-		broken := campaign.Telling(out.Findings())
+		broken := hunt.Telling(out.Findings())
 		small, _ := scenarios.Shrink(plan, func(p *scenarios.Plan) bool {
 			out, _ := scenarios.Run(s, p, scenarios.Options{})
 			_, again := out.Find(broken.Signature)
@@ -172,7 +172,7 @@ func hunt(t *testing.T, s *scenarios.Scenario, seeds uint64) {
 		out, _ = scenarios.Run(s, small, scenarios.Options{History: true})
 		broken, _ = out.Find(broken.Signature)
 		var told strings.Builder
-		reports.Text(&told, (&campaign.Found{Scenario: s, Finding: broken, Original: small, Plan: small, Outcome: out}).Report("go test -tags exercise -run "+t.Name()+" ./docs/course/exercises"))
+		reports.Text(&told, (&hunt.Found{Scenario: s, Finding: broken, Original: small, Plan: small, Outcome: out}).Report("go test -tags exercise -run "+t.Name()+" ./docs/course/exercises"))
 		t.Fatalf("seed %d of %d:\n%s", seed, seeds, told.String())
 	}
 	t.Logf("%d seeds are clean", seeds)

@@ -22,7 +22,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/hunt"
+	hunts "github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/internal/testkit/testimage"
 	"github.com/zoobreak/zoobreak/net/pcapng"
@@ -85,7 +85,7 @@ func unpacked(t *testing.T, name string, content []byte) string {
 		all = append(all, c.Streams()...)
 	}
 	for _, word := range encoded.FindAllString(string(content), -1) {
-		if r, err := campaign.ParseLine(word); err == nil {
+		if r, err := hunts.ParseLine(word); err == nil {
 			all = append(all, r.JSON())
 		}
 		plain, _ := base64.RawURLEncoding.DecodeString(strings.NewReplacer("+", "-", "/", "_").Replace(word))
@@ -125,7 +125,7 @@ func TestNoPasswordLeavesAGoTest(t *testing.T) {
 		t.Run(fmt.Sprint("processes=", asProcesses), func(t *testing.T) {
 			o := failIn(t, t.TempDir(), command, fmt.Sprint("ZOOBREAK_PROCESSES=", asProcesses))
 			o.shows(t, "console", "refused ", 5)
-			o.shows(t, campaign.HistoryFile, "has ", 5)
+			o.shows(t, hunts.HistoryFile, "has ", 5)
 			if asProcesses {
 				o.shows(t, pcapng.File, "sent ", 5)
 			}
@@ -154,7 +154,7 @@ func TestNoPasswordLeavesTheCommand(t *testing.T) {
 	o.shows(t, "calls.txt", "/tmp/", 5)
 	assert.Contains(t, o["console"], "--env API_TOKEN --", "a replay takes it from the shell")
 
-	findings, _ := filepath.Glob(filepath.Join(project, "zoobreak-out/*", campaign.PlanFile))
+	findings, _ := filepath.Glob(filepath.Join(project, "zoobreak-out/*", hunts.PlanFile))
 	require.Len(t, findings, 1)
 	replayed := failIn(t, project, append(offline("zoobreak", "replay", filepath.Dir(findings[0])), program...))["console"]
 	assert.NotContains(t, replayed, "not reproduced")

@@ -43,7 +43,7 @@ func program(s *scenarios.Scenario, kept *saved) play.Program {
 			out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
 			return out, nil
 		},
-		Telling: campaign.Telling,
+		Telling: hunt.Telling,
 		Save: func(p *scenarios.Plan, _ *outcome.Outcome, broken *outcome.Finding) (string, error) {
 			*kept = saved{p.JSON(), broken}
 			return "zoobreak replay FILE", nil

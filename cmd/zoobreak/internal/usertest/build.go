@@ -58,7 +58,7 @@ func (t *Test) testdata() ([]string, error) {
 	}
 	all, err := filesBelow(t.Dir, "testdata")
 	return slices.DeleteFunc(all, func(name string) bool {
-		return filepath.Dir(name) == kept && filepath.Ext(name) == ".json" && name != campaign.Acceptances
+		return filepath.Dir(name) == kept && filepath.Ext(name) == ".json" && name != hunt.Acceptances
 	}), err
 }
 

@@ -26,11 +26,11 @@ const (
 // ExportBuiltIn writes a module in which go test runs the plan of a built-in scenario, with the simulator as it is here, because
 // another version may draw its latencies otherwise. Text is that of
 // a scenario that came from a file, or nil.
-func ExportBuiltIn(r *campaign.Repro, text []byte, dir string) error {
+func ExportBuiltIn(r *hunt.Repro, text []byte, dir string) error {
 	return writeWhole(dir, func() error { return writeBuiltIn(r, text, dir) })
 }
 
-func writeBuiltIn(r *campaign.Repro, text []byte, dir string) error {
+func writeBuiltIn(r *hunt.Repro, text []byte, dir string) error {
 	from, call := "library", fmt.Sprintf("library.Find(%q)", r.Plan.Scenario)
 	if text != nil {
 		from, call = "spec", fmt.Sprintf("spec.Open(%q)", scenarioFile)
@@ -105,7 +105,7 @@ func (s source) copy(to string) error {
 }
 
 // forTest is the plan as the test's own: there the scenario has the test's name.
-func forTest(r *campaign.Repro) *campaign.Repro {
+func forTest(r *hunt.Repro) *hunt.Repro {
 	own, plan := *r, *r.Plan
 	plan.Scenario = findingFn
 	own.Package, own.Plan = findingMod, &plan
@@ -134,7 +134,7 @@ func sumsOf(all string, needs map[string]string) (kept string) {
 	return kept
 }
 
-func testOf(r *campaign.Repro, from, call string) string {
+func testOf(r *hunt.Repro, from, call string) string {
 	return fmt.Sprintf(`package finding
 
 import (
@@ -151,7 +151,7 @@ func %s(t *testing.T) {
 `, simulator, from, simulator, findingFn, filepath.ToSlash(kept), cmp.Or(r.Signature, "a plan of the scenario "+r.Plan.Scenario), findingFn, call)
 }
 
-func readmeOf(r *campaign.Repro) string {
+func readmeOf(r *hunt.Repro) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# A finding in the scenario %s\n\n    go test\n\nshows it", r.Plan.Scenario)
 	if r.Signature != "" {
@@ -180,7 +180,7 @@ func writeAll(dir string, files map[string]string) error {
 		if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
 			return err
 		}
-		if err := campaign.WriteFile(file, []byte(files[name])); err != nil {
+		if err := hunt.WriteFile(file, []byte(files[name])); err != nil {
 			return err
 		}
 	}

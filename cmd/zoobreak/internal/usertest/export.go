@@ -22,7 +22,7 @@ const thirdParty = "third_party"
 // Export copies the test into a directory that is not there yet: a module of the same name, which has the packages that the test
 // needs, its testdata, the versions that it was built with, no other test, and the plan, so that go test shows the failure.
 // What go.mod takes from directories of this machine goes with it.
-func (t *Test) Export(r *campaign.Repro, dir string) error {
+func (t *Test) Export(r *hunt.Repro, dir string) error {
 	b, err := t.build()
 	if err != nil {
 		return err
@@ -79,7 +79,7 @@ func writeWhole(dir string, write func() error) error {
 }
 
 // copy writes the test's own module, with the plan.
-func (b *build) copy(r *campaign.Repro, dir string) error {
+func (b *build) copy(r *hunt.Repro, dir string) error {
 	data, err := b.testdata()
 	if err != nil {
 		return err
@@ -117,7 +117,7 @@ func (b *build) copyModule(from, to string) error {
 
 // exported is where a copy has the plan, below the package.
 func (t *Test) exported() string {
-	return filepath.Join(kept, campaign.FileName(t.Name)+"-exported.json")
+	return filepath.Join(kept, hunt.FileName(t.Name)+"-exported.json")
 }
 
 // Copy is an exported test.
@@ -127,7 +127,7 @@ type Copy struct {
 }
 
 // CopyWith exports the test, and gives it another version of a module that it uses.
-func (t *Test) CopyWith(r *campaign.Repro, dir, module, version string) (c Copy, err error) {
+func (t *Test) CopyWith(r *hunt.Repro, dir, module, version string) (c Copy, err error) {
 	b, err := t.build()
 	if err != nil {
 		return c, err
@@ -182,7 +182,7 @@ func (b *build) redirect(dir string, place func(m goModule, from string) (string
 	return nil
 }
 
-func (t *Test) readme(r *campaign.Repro, own string) string {
+func (t *Test) readme(r *hunt.Repro, own string) string {
 	where := cmdline.Go.With("test")
 	if r.NeedsTierB() {
 		where = cmdline.Program("zoobreak").With("test", "--tier", "B")

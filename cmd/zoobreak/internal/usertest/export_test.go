@@ -14,7 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
-var plan = &campaign.Repro{Version: campaign.ReproVersion, Plan: &scenarios.Plan{Scenario: "TestShop"}}
+var plan = &hunt.Repro{Version: hunt.ReproVersion, Plan: &scenarios.Plan{Scenario: "TestShop"}}
 
 // checkout makes a module with a test, and beside it one that it takes from there. Changed files take the place of the usual ones.
 func checkout(t *testing.T, changed map[string]string) (dir string, test *Test) {

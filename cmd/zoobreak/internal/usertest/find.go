@@ -25,17 +25,17 @@ type Test struct {
 }
 
 // kept is where package zootest keeps plans, below the directory of a package.
-var kept = filepath.FromSlash(campaign.KeptDir)
+var kept = filepath.FromSlash(hunt.KeptDir)
 
 // Find returns the test that a plan is for. A file that lies where its test has put it says by that where the test is; of others, and
 // of lines, the package is looked for from the working directory on.
-func Find(from string, r *campaign.Repro) (*Test, error) {
+func Find(from string, r *hunt.Repro) (*Test, error) {
 	if err := self.NeedGo(); err != nil {
 		return nil, fmt.Errorf("the plan is for the test %s, which must be built: %w", r.Plan.Scenario, err)
 	}
 	t := &Test{Name: r.Plan.Scenario, Path: r.Package, Tags: r.Tags}
 	where, pkg := ".", r.Package
-	if file, err := filepath.Abs(from); err == nil && !campaign.IsLine(from) && strings.HasSuffix(filepath.Dir(file), string(filepath.Separator)+kept) {
+	if file, err := filepath.Abs(from); err == nil && !hunt.IsLine(from) && strings.HasSuffix(filepath.Dir(file), string(filepath.Separator)+kept) {
 		where, pkg = strings.TrimSuffix(filepath.Dir(file), kept), "."
 	}
 	if pkg == "" {

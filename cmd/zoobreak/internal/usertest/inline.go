@@ -13,19 +13,19 @@ import (
 
 // Inline returns a file for the package of the test, with another test, which runs it under the plan. ID tells
 // that from those of other plans.
-func (t *Test) Inline(r *campaign.Repro, id string) ([]byte, error) {
+func (t *Test) Inline(r *hunt.Repro, id string) ([]byte, error) {
 	function, _, _ := strings.Cut(t.Name, "/")
 	pkg, err := t.packageOf(function)
 	return inline(r, pkg, "", function+"_"+id, function), err
 }
 
 // InlineBuiltIn is Inline for the plan of a built-in scenario, in a package of its own.
-func InlineBuiltIn(r *campaign.Repro, id string) []byte {
+func InlineBuiltIn(r *hunt.Repro, id string) []byte {
 	hunt := fmt.Sprintf("func(t *testing.T) { zootest.HuntScenario(t, library.Find(%q)) }", r.Plan.Scenario)
 	return inline(r, "finding", fmt.Sprintf("\t%q\n", simulator+"/scenarios/library"), findingFn+"_"+id, hunt)
 }
 
-func inline(r *campaign.Repro, pkg, imports, name, hunt string) []byte {
+func inline(r *hunt.Repro, pkg, imports, name, hunt string) []byte {
 	plan := strings.ReplaceAll(strings.TrimSpace(string(r.JSON())), "`", `\u0060`)
 	return fmt.Appendf(nil, `package %s
 

@@ -25,7 +25,7 @@ func open(t *testing.T) *web.Page {
 			out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
 			return out, nil
 		},
-		Telling: campaign.Telling,
+		Telling: hunt.Telling,
 		Save:    func(*scenarios.Plan, *outcome.Outcome, *outcome.Finding) (string, error) { return "replay it", nil },
 	}
 	stage, err := play.Set(s, 0, with)
