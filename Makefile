@@ -404,7 +404,7 @@ race-long:
 fuzz:
 	$(FUZZ)
 	go test -count=1 -timeout=0 -run=RaiseNoAlarm ./checkers/witness -rough.seeds=300000
-	go test -count=1 -timeout=0 -run=RaiseNoAlarm ./scenarios/opinion -stories=30000 -merged.seeds=300
+	go test -count=1 -timeout=0 -run=RaiseNoAlarm ./checkers/crosscheck -stories=30000 -merged.seeds=300
 	go test -count=1 -timeout=0 -run=NoRowOfCrashes ./node/txnlog -rapid.checks=20000
 
 mutants:

@@ -1,4 +1,4 @@
-package opinion_test
+package crosscheck_test
 
 import (
 	"flag"
@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
-	"github.com/zoobreak/zoobreak/scenarios/opinion"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -24,7 +23,7 @@ func TestTransactionsThatNobodyAppliesRaiseNoAlarm(t *testing.T) {
 	met := 0
 	for _, s := range append(catalogue.Recipes(), scenarios.Calls()) {
 		for seed := range *mergedSeeds {
-			out, _ := scenarios.Run(s, withinAState(s, seed+1), scenarios.Options{History: true, Second: opinion.Judge{}.Second})
+			out, _ := scenarios.Run(s, withinAState(s, seed+1), scenarios.Options{History: true, Second: crossCheck(0)})
 			for _, f := range out.Findings() {
 				t.Errorf("%s, seed %d: %s: %s", s.Name, seed+1, f.Signature, f.Message)
 			}

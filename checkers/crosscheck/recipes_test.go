@@ -1,4 +1,4 @@
-package opinion_test
+package crosscheck_test
 
 import (
 	"os"
@@ -14,7 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
-	"github.com/zoobreak/zoobreak/scenarios/opinion"
 )
 
 // withoutOrder are the recipes that promise no order, and why.
@@ -31,9 +30,16 @@ var withoutOrder = map[string]string{
 	"ring":                     "the evidence says what was read, and not what a change has made of it",
 }
 
+// crossCheck searches one in so many of the runs that pass, and all that fail.
+func crossCheck(oneIn uint64) func(*scenarios.Scenario, *scenarios.Plan, *history.Log, *outcome.Outcome) {
+	return func(s *scenarios.Scenario, p *scenarios.Plan, log *history.Log, out *outcome.Outcome) {
+		s.CheckersFor(p).CrossCheck(log, out, oneIn)
+	}
+}
+
 // judged runs a plan and returns what each judge has examined.
-func judged(t *testing.T, s *scenarios.Scenario, p *scenarios.Plan, j opinion.Judge) (out *outcome.Outcome, examined map[string]int) {
-	out, _ = scenarios.Run(s, p, scenarios.Options{Second: j.Second})
+func judged(t *testing.T, s *scenarios.Scenario, p *scenarios.Plan, oneIn uint64) (out *outcome.Outcome, examined map[string]int) {
+	out, _ = scenarios.Run(s, p, scenarios.Options{Second: crossCheck(oneIn)})
 	examined = map[string]int{}
 	for _, c := range out.Checks {
 		examined[c.Name] += c.Examined
@@ -49,7 +55,7 @@ func TestRecipesPassEveryJudge(t *testing.T) {
 		t.Run(s.Name, func(t *testing.T) {
 			total := map[string]int{}
 			for seed := uint64(1); seed <= seeds; seed++ {
-				out, examined := judged(t, s, s.Draw(seed), opinion.Judge{})
+				out, examined := judged(t, s, s.Draw(seed), 0)
 				require.Empty(t, out.Findings(), "seed %d", seed)
 				for name, n := range examined {
 					total[name] += n
@@ -57,7 +63,7 @@ func TestRecipesPassEveryJudge(t *testing.T) {
 			}
 			require.Positive(t, total["witness"])
 			require.Positive(t, total["linear-znode"])
-			if model := opinion.ModelOf(s.Name); model == nil {
+			if model := s.Model; model == nil {
 				require.Contains(t, withoutOrder, s.Name)
 			} else {
 				require.Greater(t, total[model.Name()], int(seeds))
@@ -95,7 +101,7 @@ func replayed(t *testing.T, file string) (*outcome.Outcome, map[string]int) {
 	all := append(catalogue.All(), scenarios.Calls(), scenarios.RetryStorm())
 	i := slices.IndexFunc(all, func(s *scenarios.Scenario) bool { return s.Name == plan.Scenario })
 	require.GreaterOrEqual(t, i, 0, file)
-	return judged(t, all[i], plan, opinion.Judge{})
+	return judged(t, all[i], plan, 0)
 }
 
 // What a bug breaks is searched for an order, which says who can notice it.
@@ -111,7 +117,7 @@ func TestWhoCanNotice(t *testing.T) {
 		for seed := uint64(1); seed <= 100 && !found; seed++ {
 			p := s.Draw(seed)
 			p.Bugs = []string{bug}
-			out, _ := judged(t, s, p, opinion.Judge{OneIn: 1 << 40}) // a run that fails is always searched
+			out, _ := judged(t, s, p, 1<<40) // a run that fails is always searched
 			found = slices.ContainsFunc(out.Findings(), func(f outcome.Finding) bool { return f.Rule == want.rule && f.Visible == want.visible })
 		}
 		require.True(t, found, "%s is not found by %s as %s", bug, want.rule, want.visible)
@@ -131,7 +137,7 @@ func TestWhoCanNoticeAWrongList(t *testing.T) {
 			l.Return(l.Call(0, op), 0, history.OK, nil)
 		}
 		s, out := scenarios.Calls(), &outcome.Outcome{}
-		opinion.Judge{}.Second(s, s.Draw(1), l, out)
+		s.CheckersFor(s.Draw(1)).CrossCheck(l, out, 0)
 		require.True(t, slices.ContainsFunc(out.Findings(), func(f outcome.Finding) bool { return f.Checker == witness.Name && f.Visible == want }), "%q: %v", names, out.Findings())
 	}
 }
@@ -141,11 +147,11 @@ func TestASampleIsSearched(t *testing.T) {
 	slowtest.Mark(t)
 	s, searched := scenarios.Calls(), 0
 	for seed := uint64(1); seed <= 40; seed++ {
-		_, examined := judged(t, s, s.Draw(seed), opinion.Judge{OneIn: 4})
+		_, examined := judged(t, s, s.Draw(seed), 4)
 		require.Positive(t, examined["witness"])
 		if examined["linear-znode"] > 0 {
 			searched++
-			_, again := judged(t, s, s.Draw(seed), opinion.Judge{OneIn: 4})
+			_, again := judged(t, s, s.Draw(seed), 4)
 			require.Equal(t, examined, again)
 		}
 	}

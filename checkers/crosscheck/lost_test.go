@@ -1,4 +1,4 @@
-package opinion_test
+package crosscheck_test
 
 import (
 	"flag"
@@ -18,7 +18,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/opinion"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -128,7 +127,7 @@ func played(t *testing.T, story string, seed uint64) *outcome.Outcome {
 		befall(p, &op, words[3])
 		p.Ops = append(p.Ops, op)
 	}
-	out, _ := scenarios.Run(s, p, scenarios.Options{History: true, Second: opinion.Judge{}.Second})
+	out, _ := scenarios.Run(s, p, scenarios.Options{History: true, Second: crossCheck(0)})
 	require.NotEmpty(t, out.Checks, out.Reason)
 	return out
 }

@@ -1,4 +1,4 @@
-package opinion_test
+package crosscheck_test
 
 import (
 	"context"
