@@ -43,9 +43,7 @@ func TestTheTreeWasRead(t *testing.T) {
 	require.Greater(t, files, 40, "files")
 }
 
-func TestArrows(t *testing.T) { report(t, checkArrows(loaded(t).Packages, Arrows)) }
-
-func TestArrowTable(t *testing.T) { report(t, checkTable(Arrows)) }
+func TestFoldersKeepTheirOrder(t *testing.T) { report(t, checkFolders(loaded(t).Packages)) }
 
 func TestNevers(t *testing.T) { report(t, checkNevers(loaded(t).Packages, Nevers)) }
 

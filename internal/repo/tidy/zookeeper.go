@@ -17,17 +17,24 @@ var (
 	zooKeeperPackages = []string{"node/...", "wire/...", "client/...", "recipes/...", "scenarios/internal/simserver"}
 )
 
-// zooKeeperTypes lists the files that declare a released type with a field of one of ZooKeeper's types.
+// zooKeeperTypes lists the files that declare a type with a field of one of ZooKeeper's types.
 var zooKeeperTypes = []struct{ File, Type string }{
 	{"scenarios/scenario.go", "Scenario"},
 }
 
-// zooKeeperOnly lists the packages that are about ZooKeeper as a whole. Their import paths are released.
+// zooKeeperOnly lists the packages that are about ZooKeeper as a whole.
 var zooKeeperOnly = []struct{ Path, Reason string }{
 	{"sim/proc", "implements client.Runtime, on which the built-in client's programs run"},
+	{"sim/fault/caveats", "has the classes of its requests"},
+	{"sim/fault/lostreply", "loses its replies"},
+	{"sim/host/...", "records what programs declare about znodes"},
+	{"scenarios/apache", "observes Apache's servers"},
+	{"scenarios/faults/races", "reorders its requests"},
+	{"scenarios/settings", "has a setting for its version"},
+	{"sim/callsites/processes", "finds the lines of kazoo's calls"},
+	{"scenarios/internal/etcdtap", "records the locks of etcd as its own are"},
 	{"scenarios/catalogue", "has the scenarios of the recipes"},
 	{"scenarios/course", "has the exercises on the client"},
-	{"hunt/zoo", "measures how soon the bugs of the built-in servers are found"},
 	{"scenarios/internal/frames", "records the packets of the built-in client"},
 	{"scenarios/internal/onapache", "runs Apache's servers in a simulated world"},
 	{"scenarios/internal/simserver", "runs the built-in servers in a simulated world"},
@@ -35,7 +42,7 @@ var zooKeeperOnly = []struct{ Path, Reason string }{
 
 // checkZooKeeper complains about each import of ZooKeeper's packages by a generic file.
 func checkZooKeeper(fset *token.FileSet, p *Package) (all []Complaint) {
-	if !inPatterns(p.Path, genericPackages) || slices.ContainsFunc(zooKeeperOnly, func(o struct{ Path, Reason string }) bool { return o.Path == p.Path }) {
+	if !inPatterns(p.Path, genericPackages) || slices.ContainsFunc(zooKeeperOnly, func(o struct{ Path, Reason string }) bool { return matchesPattern(p.Path, o.Path) }) {
 		return nil
 	}
 	for _, f := range p.Files {

@@ -34,41 +34,20 @@ func sentences(all []Complaint) (s []string) {
 	return s
 }
 
-func TestArrowsFire(t *testing.T) {
-	table := []Arrow{
-		{everyPure, to("own/rng"), "keyed randomness"},
-		{"own/rng", nil, "leaf"},
-		{"own/leaf", nil, "leaf"},
-		{"own/judge", to("own/leaf"), "values"},
-		{"own/judge", to("example.org/checker"), "a checker"},
-		{"sim/guest", nil, "outside the pure zone"},
+func TestAnImportThatPointsUpIsReported(t *testing.T) {
+	complaints := func(from, to string) []string {
+		return sentences(checkFolders([]*Package{{Path: from, Imports: []string{"fmt", modulePrefix + to}}}))
 	}
-	cases := []struct {
-		name string
-		p    *Package
-		want []string
-	}{
-		{"what a row allows", importing("own/judge", "fmt", "net", "own/leaf"), nil},
-		{"what every pure package may use", importing("own/leaf", "own/rng"), nil},
-		{"a third-party package below an allowed path", importing("own/judge", "example.org/checker/model"), nil},
-		{"an arrow that no row has", importing("own/leaf", "own/judge"),
-			[]string{"own/leaf: package own/leaf imports own/judge, which no row of the table of arrows allows (arrows)"}},
-		{"a third-party package that no row has", importing("own/judge", "example.org/checkers"),
-			[]string{"own/judge: package own/judge imports example.org/checkers, which no row of the table of arrows allows (arrows)"}},
-		{"outside the pure zone nothing is free", importing("sim/guest", "own/rng"),
-			[]string{"sim/guest: package sim/guest imports own/rng, which no row of the table of arrows allows (arrows)"}},
-		{"a package without a row", importing("own/new", "own/leaf"),
-			[]string{"own/new: package own/new is in the tree but not in the table of arrows: add a row to Arrows that says what it may import, and why (arrows)"}},
-	}
-	for _, c := range cases {
-		t.Run(c.name, func(t *testing.T) {
-			require.Equal(t, c.want, sentences(checkArrows([]*Package{c.p}, table)))
-		})
-	}
+	require.Empty(t, complaints("hunt/worker", "scenarios"))
+	require.Empty(t, complaints("recipes", "client/dial"))
+	require.Equal(t, []string{"sim/guest: the import of workloads points up (folders)"}, complaints("sim/guest", "workloads"))
+	require.Len(t, complaints("zootest", "examples/webapp"), 1)
+	require.Len(t, complaints("internal/lib/rng", "clock"), 1)
+	require.Len(t, complaints("internal/host", "clock"), 1)
 }
 
 func TestNeversFire(t *testing.T) {
-	nevers := []Never{{From: "own/node/...", To: "own/sim/...", Except: to("own/sim/values"), Reason: "no server knows its world"}}
+	nevers := []Never{{From: "own/node/...", To: "own/sim/...", Except: []string{"own/sim/values"}, Reason: "no server knows its world"}}
 	cases := []struct {
 		name string
 		p    *Package
@@ -93,17 +72,6 @@ func TestNeversSeeThroughOthers(t *testing.T) {
 	p.Deps = append(p.Deps, full("own/sim"))
 	all := checkNevers([]*Package{p}, []Never{{From: "own/node", To: "own/sim", Reason: "no server knows its world"}})
 	require.Equal(t, []string{"own/node: package own/node reaches own/sim, directly or through others, and never may: no server knows its world (never)"}, sentences(all))
-}
-
-func TestArrowTableFires(t *testing.T) {
-	table := []Arrow{
-		{"own/leaf", nil, ""},
-		{"own/judge", to("own/leaf own/mistyped example.org/checker"), "values"},
-	}
-	require.Equal(t, []string{
-		"own/judge: the row from own/judge points to own/mistyped, which has no row of its own (table)",
-		"own/leaf: the row from own/leaf to [] gives no reason (table)",
-	}, sentences(checkTable(table)))
 }
 
 func TestModulesFire(t *testing.T) {
