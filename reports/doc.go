@@ -7,7 +7,7 @@
 // so that zootest needs no plotting library, and the HTML report is in reports/page.
 //
 // May import: history/outcome, history/edn, history, clock and wire, for values; reports/correct, reports/internal and
-// internal/traffic; history/held, recorded and factkind. Only the files named for ZooKeeper import wire.
+// history/traffic; history/held, recorded and factkind. Only the files named for ZooKeeper import wire.
 //
 // Start reading at: Finding, then Story. Sources offer events with a rank (offers), selector.go sorts and cuts that
 // list, and a wording tells each event.

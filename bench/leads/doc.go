@@ -5,7 +5,7 @@
 //
 // Does not own: the signs or their order (reports/internal/cause).
 //
-// May import: hunt, history/recorded and internal/lib/private.
+// May import: hunt and history/recorded.
 //
 // Start reading at: main.
 package main

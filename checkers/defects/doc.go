@@ -9,8 +9,7 @@
 // Does not own: verdicts, classes and signatures, which a name never changes; the evidence for the defects that are excused
 // (checkers/internal/excuses).
 //
-// May import: history, history/outcome and wire; history/held, frames, factkind and recorded; history/warnings
-// and internal/lib/private.
+// May import: history, history/outcome and wire; history/held, frames, factkind and recorded; and history/warnings.
 //
 // Start reading at: Table, then Name.
 package defects

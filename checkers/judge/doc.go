@@ -10,7 +10,7 @@
 // Does not own: which checkers fit a system, and which faults are long or late (scenarios); the evidence about holders and
 // waiters (checkers/internal/excuses); acceptances (checkers/verdict).
 //
-// May import: checkers, clock, history, wire, sim/fault, runchecks, checkers/verdict, history/warnings, and the packages of internal/histories.
+// May import: checkers, clock, history, wire, sim/fault, runchecks, checkers/verdict, history/warnings, and other packages of history and checkers.
 //
 // Start reading at: Decide, then table.
 package judge

@@ -9,7 +9,7 @@
 // Does not own: the committed order (history/held), the waiting itself (scenarios/internal/runner), or the text
 // of a pass (checkers/declared).
 //
-// May import: checkers, clock, history, history/outcome, wire, its package stack, and those two packages of internal/histories.
+// May import: checkers, clock, history, history/outcome, wire, its package stack, and history/held and history/recorded.
 //
 // Start reading at: Set.
 package properties

@@ -10,7 +10,7 @@
 // Does not own: what becomes of a suspect (checkers/judge), the waiting itself (scenarios/internal/runner), or the
 // clock of deadlines (checkers/properties).
 //
-// May import: checkers, checkers/programs, clock, history, history/outcome, wire, and the packages of internal/histories.
+// May import: checkers, checkers/programs, clock, history, history/outcome, wire, and other packages of history and checkers.
 //
 // Start reading at: Suspects.
 package silence

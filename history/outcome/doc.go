@@ -4,7 +4,7 @@
 //
 // Does not own: how any of it is found (checkers), or shown (reports).
 //
-// May import: history, for the evidence that a finding carries; history/recorded and internal/lib/private.
+// May import: history, for the evidence that a finding carries; history/recorded.
 //
 // Start reading at: Outcome.
 package outcome

@@ -7,7 +7,7 @@
 // Does not own: the order of a run's phases (runner), what a scenario file says (deploy), or decisions about restarts and
 // exits (sim/host/supervisor).
 //
-// May import: sim, history, the simulated host, internal/traffic, and resolved, deploy, driver, calls and runchecks. It
+// May import: sim, history, the simulated host, history/traffic, and resolved, deploy, driver, calls and runchecks. It
 // reaches its run only through the interface World.
 //
 // Start reading at: World and Deployment, then BringUp.

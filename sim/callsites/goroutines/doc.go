@@ -9,7 +9,7 @@
 //
 // Does not own: taking stacks (sim/guest), or showing them (reports).
 //
-// May import: history, clock, history/recorded, sim/callsites and internal/traffic.
+// May import: history, clock, history/recorded, sim/callsites and history/traffic.
 //
 // Start reading at: Tracker.
 package goroutines

@@ -7,7 +7,7 @@
 //
 // Does not own: reading stacks (sim/callsites), or which failures a lost reply excuses (checkers/judge).
 //
-// May import: clock, history, wire, sim/fault, history/warnings, and the packages of internal/histories.
+// May import: clock, history, wire, sim/fault, history/warnings, and other packages of history.
 //
 // Start reading at: Watcher, then Connection.Received.
 package lostreply
