@@ -9,7 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/hunt/internal/lab"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // siteReplays bounds the replays that look for call sites. On the stock Go runtime one may not show the finding.

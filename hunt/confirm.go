@@ -7,7 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/internal/effort"
 	"github.com/zoobreak/zoobreak/hunt/internal/lab"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // Unconfirmed reports whether the plan was replayed, and never showed the finding in a new process.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // discover is the part of a hunt before it tells its findings. It completes the summary, and leaves the findings in h.seen.

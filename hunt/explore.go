@@ -4,8 +4,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
 	"github.com/zoobreak/zoobreak/hunt/search"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/faults/planner"

@@ -11,7 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // Each script is played undisturbed, and then with a mishap in each of its runs in turn. -rapid.checks plays more scripts.

@@ -15,7 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/card"
 	"github.com/zoobreak/zoobreak/hunt/coverage"
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"

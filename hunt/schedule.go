@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/hunt/internal/dispatch"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // work is what the one loop of hunts, strategies and tests is given.

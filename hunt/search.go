@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
 	"github.com/zoobreak/zoobreak/hunt/search"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // lag is how many tries a strategy is ahead of what it has learnt. It is the same whatever the number of

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/hunt/internal/lab"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // probe returns an error if workers end before they read a request, as when the code before a test's hunt fails or

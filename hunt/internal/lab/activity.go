@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
 

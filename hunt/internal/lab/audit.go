@@ -7,7 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // maxEntries bounds a cache. A result that is dropped too early only costs its run.

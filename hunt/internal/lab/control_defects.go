@@ -6,7 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/defects"
 	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 func confirmAccepted(r *Runner, m made) (x trial.Result, err error) {

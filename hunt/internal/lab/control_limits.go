@@ -6,7 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // Many programs reach a limit of the simulator in every run and do not need what it denies them, as one that fails to

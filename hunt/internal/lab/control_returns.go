@@ -2,7 +2,7 @@ package lab
 
 import (
 	"github.com/zoobreak/zoobreak/checkers/judge"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // controlReturns asks whether a program that has returned at an error returns without faults too.

@@ -2,7 +2,7 @@ package lab
 
 import (
 	"github.com/zoobreak/zoobreak/checkers/judge"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // controlStops asks whether a failure remains when the run stops no client before the others.

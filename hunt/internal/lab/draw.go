@@ -3,7 +3,7 @@ package lab
 import (
 	"errors"
 
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
 )

@@ -1,7 +1,7 @@
 package lab
 
 import (
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // made is a trial with its result so far.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/internal/effort"
-	"github.com/zoobreak/zoobreak/hunt/internal/trial"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // Runner runs the trials of one hunt, triage or saved plan. It is safe for concurrent use, unless it pays from a budget.
