@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/internal/effort"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -84,12 +85,13 @@ func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, 
 		}
 		return p
 	}
-	searches := scenarios.LimitsOf(s.found.Scenario, s.found.Original, s.keep)
+	searches := shrink.LimitsOf(s.found.Scenario, s.found.Original, s.keep)
 	p, guesses := searches.Guess(p, s.cluesWithRequests(), s.signature, fails, runs)
 	if s.budget == nil {
-		return searches.Shrink(p, fails, runs-guesses, s.Quick)
+		p, _ = searches.Shrink(p, fails, runs-guesses, s.Quick)
+	} else {
+		p, _ = searches.ShrinkBriefly(p, fails, runs-guesses)
 	}
-	p, _ = searches.ShrinkBriefly(p, fails, runs-guesses)
 	return p
 }
 
@@ -205,7 +207,7 @@ func (s *shrinking) anchor(fails func(*scenarios.Plan) bool) {
 		out, s.err = s.runner.Outcome(f.of.Trial(trial.Inspect, f.Plan, trial.History))
 	}
 	if s.err == nil && out.History != nil { // a worker that crashes leaves none
-		f.Plan = scenarios.Anchor(f.Plan, out.History, fails, s.Runs-f.Runs)
+		f.Plan = shrink.Anchor(f.Plan, out.History, fails, s.Runs-f.Runs)
 	}
 }
 

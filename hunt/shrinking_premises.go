@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/clues"
@@ -60,7 +61,7 @@ func (s *shrinking) keepPremises(p *scenarios.Plan, fails func(*scenarios.Plan) 
 const retries = 30
 
 func (s *shrinking) restored(p *scenarios.Plan, keep clues.Premises) *scenarios.Plan {
-	return scenarios.LimitsOf(s.found.Scenario, s.found.Original, keep).Restored(p)
+	return shrink.LimitsOf(s.found.Scenario, s.found.Original, keep).Restored(p)
 }
 
 // neededPremises makes the control runs of the best plan.

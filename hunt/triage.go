@@ -26,7 +26,7 @@ type Triager struct {
 	Runs    int // the most that shrinking may take
 	Replays int // of the shrunk plan; if runs are not deterministic, so many must show the finding
 	Enough  int // if not 0, replays end after so many, provided that all of them have shown the finding
-	// Quick is for plans whose runs are expensive. It uses scenarios.ShrinkQuickly, and runs candidates ahead on idle workers.
+	// Quick is for plans whose runs are expensive. It makes fewer passes, and runs candidates ahead on idle workers.
 	Quick bool
 	// Progress, if set, is called after each run of shrinking, with the size of the best plan so far.
 	Progress func(reports.ShrinkStep)

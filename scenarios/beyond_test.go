@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -48,8 +49,8 @@ func TestBeyondTheBudgetOnlySafetyIsJudged(t *testing.T) {
 func TestShrinkStaysInsideTheBudgetIfItCan(t *testing.T) {
 	p := wipesAMajority()
 	p.Beyond = true
-	small, _ := scenarios.Shrink(p, func(*scenarios.Plan) bool { return true }, plenty)
+	small, _ := shrink.Plan(p, func(*scenarios.Plan) bool { return true }, 100_000)
 	require.False(t, small.Beyond)
-	small, _ = scenarios.Shrink(p, func(q *scenarios.Plan) bool { return q.Beyond }, plenty)
+	small, _ = shrink.Plan(p, func(q *scenarios.Plan) bool { return q.Beyond }, 100_000)
 	require.True(t, small.Beyond)
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -80,9 +81,9 @@ func TestLastingFaultsBranchAndShrink(t *testing.T) {
 	require.NoError(t, err)
 	p.Lasting = []fault.Clause{{Kind: fault.Kill, Who: fault.Server(1), For: 1e9}, clause}
 	require.Equal(t, len(p.Faults)+2, p.Size().Faults)
-	small, _ := scenarios.Shrink(p, func(p *scenarios.Plan) bool {
+	small, _ := shrink.Plan(p, func(p *scenarios.Plan) bool {
 		return len(p.Lasting) > 0 && p.Lasting[len(p.Lasting)-1] == clause
-	}, plenty)
+	}, 100_000)
 	require.Equal(t, []fault.Clause{clause}, small.Lasting)
 	require.Equal(t, scenarios.Size{Faults: 1}, small.Size())
 }

@@ -154,37 +154,3 @@ func (k Knobs) tcp() simnet.TCP {
 
 // append is how long an append takes.
 func (k Knobs) append() simdisk.Latency { return simdisk.Latency{Max: time.Duration(k.Append)} }
-
-// usualSettings puts back one knob each. The limits of sessions stay if a test has set them, because they describe its servers.
-// Those that are drawn have a step.
-var usualSettings = []func(*Knobs){
-	func(k *Knobs) { k.Window = 0 },
-	func(k *Knobs) { k.Retransmission = 0 },
-	func(k *Knobs) { k.Connect = 0 },
-	func(k *Knobs) { k.Sector = 0 },
-	func(k *Knobs) { k.Append = 0 },
-	func(k *Knobs) { k.SnapshotEvery = 0 },
-	func(k *Knobs) { k.CommitLog = 0 },
-	func(k *Knobs) { k.FirstCounter = 0 },
-	func(k *Knobs) { k.FirstSequence = 0 },
-	func(k *Knobs) { k.FirstVersion = 0 },
-	func(k *Knobs) { k.ContainerCheck = 0 },
-	func(k *Knobs) { k.SendChunk = 0 },
-	func(k *Knobs) { k.SendAhead = 0 },
-	func(k *Knobs) { k.MaxFrame = 0 },
-	func(k *Knobs) {
-		if k.MaxSessionStep != 0 {
-			k.MaxSession, k.MaxSessionStep = 0, 0
-		}
-	},
-	func(k *Knobs) { k.SnapshotBytes = 0 },
-	func(k *Knobs) { k.RollBytes = 0 },
-	func(k *Knobs) { k.Outstanding = 0 },
-	func(k *Knobs) { k.NeverUsed = 0 },
-	func(k *Knobs) { k.Turns = false },
-	func(k *Knobs) { k.IllegalOneIn = 0 },
-	func(k *Knobs) { k.TCPBackoff = false },
-	func(k *Knobs) { k.NoZeroTails = false },
-	func(k *Knobs) { k.UnorderedAppends = false },
-	func(k *Knobs) { k.HostNames = false },
-}

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -103,6 +104,6 @@ func TestEveryKnobIsTurnedInSomePlans(t *testing.T) {
 // What a finding does not need is put back.
 func TestShrinkingPutsKnobsBack(t *testing.T) {
 	p := rough(t, scenarios.Knobs{Window: 64, Connect: clock.Span(time.Second), Sector: 16, Append: 1, SnapshotEvery: 5, Retransmission: clock.Span(time.Second)})
-	small, _ := scenarios.Shrink(p, func(p *scenarios.Plan) bool { return p.Knobs.Sector == 16 }, 1000)
+	small, _ := shrink.Plan(p, func(p *scenarios.Plan) bool { return p.Knobs.Sector == 16 }, 1000)
 	require.Equal(t, scenarios.Knobs{Sector: 16}, small.Knobs)
 }

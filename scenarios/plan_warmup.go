@@ -29,7 +29,7 @@ func (s *Scenario) gainsFromWarmUp(p *Plan) bool {
 
 // mayBranchWarm reports whether the clients of a plan are in its snapshot, and may go on loading classes after it.
 func (s *Scenario) mayBranchWarm(p *Plan) bool {
-	return p.sharesJVMs() && s.Production && s.aimsAtRequests(p) && !p.hasNoService() && !s.startsServersLate(p)
+	return p.SharesJVMs() && s.Production && s.aimsAtRequests(p) && !p.hasNoService() && !s.startsServersLate(p)
 }
 
 // branchWarm lets the plan of a pattern's own run share the warm-up of its clients, unless its faults need that time.
@@ -41,3 +41,6 @@ func (s *Scenario) branchWarm(p *Plan, pattern string, root *patterns.Observatio
 		p.Faults, p.Root.Warm = faults, root.Warm
 	}
 }
+
+// SharesJVMs reports whether the clients are JVMs of a shared start-up.
+func (p *Plan) SharesJVMs() bool { return p.LeanJVM && p.Root != nil && p.Root.Clients > 0 }

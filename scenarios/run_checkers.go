@@ -288,3 +288,9 @@ func (s *Scenario) requiredOps(kind systemKind, log *history.Log) int {
 	}
 	return 1
 }
+
+// OfLiveness reports whether a plan has a checker with the name, and that has only rules of liveness.
+func OfLiveness(s *Scenario, p *Plan, checker string) bool {
+	c := s.CheckersFor(p).Named(checker)
+	return c != nil && checkers.OfLiveness(c)
+}

@@ -22,10 +22,13 @@ func (s *Scenario) properties() properties.Set {
 	return set
 }
 
-// awaitedProperties returns nil if a plan promises no progress. Nobody knows which processes a user's property needs, so
+// PromisesProgress reports whether the user's properties must come true in the plan. Nobody knows which processes one needs, so
 // it needs all: otherwise shrinking would remove the workers, and keep a plan that fails with any program.
+func (p *Plan) PromisesProgress() bool { return !p.Beyond && len(p.Lasting) == 0 && len(p.Idle) == 0 }
+
+// awaitedProperties returns nil if the plan promises no progress.
 func (s *Scenario) awaitedProperties(p *Plan) *properties.Set {
-	if p.Beyond || len(p.Lasting) > 0 || len(p.Idle) > 0 {
+	if !p.PromisesProgress() {
 		return nil
 	}
 	set := s.properties()
@@ -46,4 +49,9 @@ func countProperties(out *outcome.Outcome, c outcome.Check) {
 		out.Recipes = declared.Sum(out.Recipes, &recorded.Recipes{Properties: &c.Properties})
 		out.Ops += c.Examined
 	}
+}
+
+// HasConditions reports whether a Go test has a function of the tree that must hold eventually.
+func (s *Scenario) HasConditions() bool {
+	return slices.ContainsFunc(s.Properties, func(p properties.Property) bool { return p.Kind == recorded.Eventually })
 }

@@ -68,8 +68,6 @@ func (s *Scenario) MoveServers() {
 	s.moves = true
 }
 
-func movesServer(c fault.Clause) bool { return c.Kind == fault.Move }
-
 // LoseData brings the ensemble back empty, or from an old backup, in half of the plans.
 func (s *Scenario) LoseData() { s.AddStory(patterns.DataLoss(s.Faults)) }
 

@@ -16,6 +16,9 @@ import (
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
+// fewVoters is the smallest ensemble that survives a failure.
+const fewVoters = 3
+
 // serverCheckers check the servers.
 func serverCheckers() []checkers.Checker {
 	return []checkers.Checker{checkers.Agreement(), checkers.Durability(), checkers.Liveness(runchecks.ProbeClient)}

@@ -40,18 +40,6 @@ func drawModes(key rng.Key) (m Modes) {
 	return m
 }
 
-// usualModes puts back one each.
-var usualModes = []func(*Modes){
-	func(m *Modes) { m.ReadOnly = false },
-	func(m *Modes) { m.LocalSessions, m.UpgradeSessions = false, false },
-	func(m *Modes) { m.Quotas = false },
-	func(m *Modes) { m.Reconfig = false },
-	func(m *Modes) { m.Growing = false },
-	func(m *Modes) { m.Identities = false },
-	func(m *Modes) { m.Standalone = false },
-	func(m *Modes) { m.SkipACL = false },
-}
-
 // Write is a node that the background writer creates, and then keeps changing.
 type Write struct {
 	Path     wire.Path

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -143,7 +144,7 @@ func TestAForcedExpiryIsShrunkLikeOtherFaults(t *testing.T) {
 		p.Faults = append(p.Faults, c)
 	}
 	require.True(t, fails(p))
-	small, _ := scenarios.Shrink(p, fails, 40)
+	small, _ := shrink.Plan(p, fails, 40)
 	require.Len(t, small.Faults, 1)
 	require.Equal(t, "at 2s expire client 1", small.Faults[0].String())
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -81,7 +82,7 @@ func measureOne(t *testing.T, p Pair) measurement {
 // keepSmallest saves the smallest plan in which the mistake breaks, by what it needs to, and the
 // cure does not.
 func keepSmallest(t *testing.T, p Pair, plan *scenarios.Plan) (faults, ops int) {
-	small, _ := scenarios.Shrink(plan, func(plan *scenarios.Plan) bool {
+	small, _ := shrink.Plan(plan, func(plan *scenarios.Plan) bool {
 		out := run(t, p.Naive, plan)
 		return breaks(out, p.Rule) && met(out, p.Hazard) && len(run(t, p.Fixed, p.On(plan, p.Fixed)).Findings()) == 0
 	}, shrinks)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -35,8 +36,8 @@ func shrinkAtRandom(t *rapid.T, all []*scenarios.Scenario) (s *scenarios.Scenari
 		runs++
 		return key.Int(runs).Chance(percent, 100) && s.Admit(p) == nil
 	}
-	shrink := rng.Pick(key.Of("search"), scenarios.Shrink, scenarios.ShrinkQuickly)
-	shrunk, _ = shrink(original, fails, rapid.IntRange(1, 200).Draw(t, "budget"))
+	var unlimited *shrink.Limits
+	shrunk, _ = unlimited.Shrink(original, fails, rapid.IntRange(1, 200).Draw(t, "budget"), key.Of("quick").Chance(1, 2))
 	return s, original, shrunk
 }
 
@@ -52,7 +53,7 @@ func TestNoPlanThatTheShrinkerProposesFailsOnACorrectSystem(t *testing.T) {
 		s, _, p := shrinkAtRandom(t, all)
 		out, _ := scenarios.Run(s, p, scenarios.Options{History: true, CrossCheck: 1})
 		require.Empty(t, out.Findings(), "%s", p.Compact())
-		anchored := scenarios.Anchor(p, out.History, func(q *scenarios.Plan) bool { return s.Admit(q) == nil }, 10)
+		anchored := shrink.Anchor(p, out.History, func(q *scenarios.Plan) bool { return s.Admit(q) == nil }, 10)
 		if anchored != p {
 			requireNoFinding(t, s, anchored)
 		}
@@ -75,9 +76,9 @@ func TestNoNeighborFailsOnACorrectSystem(t *testing.T) {
 }
 
 func TestShrinkingKeepsWhatACorrectSystemNeeds(t *testing.T) {
-	p, _ := scenarios.Shrink(library.Find("api-members").Draw(1), func(*scenarios.Plan) bool { return true }, 400)
+	p, _ := shrink.Plan(library.Find("api-members").Draw(1), func(*scenarios.Plan) bool { return true }, 400)
 	require.True(t, p.Modes.Reconfig, "or the spares cannot join")
-	p, _ = scenarios.Shrink(library.Find("recipe-double-barrier").Draw(1), func(p *scenarios.Plan) bool { return len(p.Ops) > 0 }, 400)
+	p, _ = shrink.Plan(library.Find("recipe-double-barrier").Draw(1), func(p *scenarios.Plan) bool { return len(p.Ops) > 0 }, 400)
 	require.Len(t, p.Ops, 1)
 	require.Positive(t, p.Ops[0].Within, "or it waits for ever for the others")
 }

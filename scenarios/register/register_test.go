@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -55,7 +56,7 @@ func TestBugsAreFoundAndShrunk(t *testing.T) {
 				_, found := out.Find(signature)
 				return found
 			}
-			small, runs := scenarios.Shrink(plan, fails, 300)
+			small, runs := shrink.Plan(plan, fails, 300)
 			require.LessOrEqual(t, len(small.Faults), 2)
 			require.LessOrEqual(t, len(small.Ops), 8)
 			require.Less(t, len(small.Ops), len(plan.Ops))

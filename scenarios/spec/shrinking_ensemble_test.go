@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
@@ -41,7 +42,7 @@ func TestGuessesAimAtTheReplyThatAServerLostByChance(t *testing.T) {
 			run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: at, End: at + sec, Servers: []int{server}})
 		}
 		stalls := func(q *scenarios.Plan) bool { return q.AimsAtZooKeeper && fmt.Sprint(q.Faults) == wanted }
-		small, _ := scenarios.LimitsOf(s, p, clues.Premises{}).Guess(p, run, "stall", stalls, 10)
+		small, _ := shrink.LimitsOf(s, p, clues.Premises{}).Guess(p, run, "stall", stalls, 10)
 		require.Equal(t, allowed, stalls(small), faults)
 	}
 }

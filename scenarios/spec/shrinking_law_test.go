@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
@@ -38,8 +39,8 @@ faults: {kinds: [slowlink, kill, pause], spare: [store]}
 				return len(c.Faults) >= min(2, len(p.Faults)) && r.IntN(3) == 0
 			}
 		}
-		scenarios.LimitsOf(s, p, clues.Premises{}).Shrink(p, counting(&withLimits), 300, false)
-		scenarios.Shrink(p, counting(&without), 300)
+		shrink.LimitsOf(s, p, clues.Premises{}).Shrink(p, counting(&withLimits), 300, false)
+		shrink.Plan(p, counting(&without), 300)
 	}
 	require.Zero(t, withLimits)
 	require.NotZero(t, without, "the searches do come to such plans")

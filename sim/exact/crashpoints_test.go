@@ -17,6 +17,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -152,7 +153,7 @@ func TestCrashPointsAreDrawnAndShrunk(t *testing.T) {
 	for ; !emptied(s.Draw(seed)); seed++ {
 		require.Less(t, seed, uint64(1000))
 	}
-	small, _ := scenarios.Shrink(s.Draw(seed), emptied, 300)
+	small, _ := shrink.Plan(s.Draw(seed), emptied, 300)
 	require.Len(t, small.Faults, 1)
 	require.Equal(t, fault.OnDiskCall, small.Faults[0].On)
 	require.Equal(t, 2, small.Faults[0].Nth, "between the truncation and the write")

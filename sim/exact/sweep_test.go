@@ -20,6 +20,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/search"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -144,7 +145,7 @@ func TestNetworkAndSyncPointsAreShrunk(t *testing.T) {
 		p.Faults = []fault.Clause{c, {Kind: fault.Isolate, Who: fault.Client(1), At: c.At, For: c.For}}
 		require.True(t, late(p), clause)
 		require.Empty(t, linesAfter(runUnder(t, s), "late"))
-		small, _ := scenarios.Shrink(p, late, 200)
+		small, _ := shrink.Plan(p, late, 200)
 		require.Len(t, small.Faults, 1, clause)
 		require.Equal(t, c.On, small.Faults[0].On)
 		require.Less(t, small.Faults[0].Nth, 5, clause)

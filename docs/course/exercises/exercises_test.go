@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/recipes/naive"
 	"github.com/zoobreak/zoobreak/reports"
@@ -164,7 +165,7 @@ func huntSeeds(t *testing.T, s *scenarios.Scenario, seeds uint64) {
 			continue
 		}
 		broken := hunt.Telling(out.Findings())
-		small, _ := scenarios.Shrink(plan, func(p *scenarios.Plan) bool {
+		small, _ := shrink.Plan(plan, func(p *scenarios.Plan) bool {
 			out, _ := scenarios.Run(s, p, scenarios.Options{})
 			_, again := out.Find(broken.Signature)
 			return again

@@ -1,4 +1,4 @@
-package scenarios_test
+package shrink_test
 
 import (
 	"testing"
@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -81,7 +82,7 @@ func TestShrinkChangesSeveralThingsAtOnce(t *testing.T) {
 			p := scenarios.Servers().Draw(1)
 			p.Faults, p.Ops, p.Mixed = append([]fault.Clause{}, c.faults...), append([]workloads.Op{}, c.ops...), 0
 			require.True(t, c.fails(p))
-			small, runs := scenarios.Shrink(p, c.fails, 300)
+			small, runs := shrink.Plan(p, c.fails, 300)
 			require.True(t, c.fails(small))
 			require.Equal(t, c.want, small.Size(), "%v %v", small.Faults, small.Ops)
 			require.Less(t, runs, 300, "it came to an end by itself")
@@ -94,7 +95,7 @@ func TestShrinkPullsOperationsForward(t *testing.T) {
 	p := scenarios.Servers().Draw(1)
 	p.Ops = []workloads.Op{set(1, 9e9, "x")}
 	p.Faults = []fault.Clause{slow(8e9, 2e9, 1e6)}
-	small, _ := scenarios.Shrink(p, func(p *scenarios.Plan) bool {
+	small, _ := shrink.Plan(p, func(p *scenarios.Plan) bool {
 		return len(p.Ops) == 1 && len(p.Faults) == 1 && p.Ops[0].At-p.Faults[0].At <= 1e9 && p.Ops[0].At < p.Duration
 	}, 300)
 	require.Less(t, small.Ops[0].At, clock.Span(1e9))

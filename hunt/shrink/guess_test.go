@@ -1,4 +1,4 @@
-package scenarios_test
+package shrink_test
 
 import (
 	"bytes"
@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -122,4 +123,4 @@ func TestOneGuessRemovesFaultsAndOperationsTogether(t *testing.T) {
 }
 
 // unlimited allows every plan.
-var unlimited *scenarios.Limits
+var unlimited *shrink.Limits

@@ -1,15 +1,16 @@
-package scenarios
+package shrink
 
 import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // Guess returns the smallest failing plan of those that the clues of its run suggest, and the runs that it took.
-func (l *Limits) Guess(p *Plan, run *clues.Run, signature string, fails func(*Plan) bool, budget int) (*Plan, int) {
+func (l *Limits) Guess(p *scenarios.Plan, run *clues.Run, signature string, fails func(*scenarios.Plan) bool, budget int) (*scenarios.Plan, int) {
 	s := &shrinker{best: p, fails: fails, left: budget, limits: l}
 	s.guess(run, signature)
 	return s.best, budget - s.left
@@ -17,7 +18,7 @@ func (l *Limits) Guess(p *Plan, run *clues.Run, signature string, fails func(*Pl
 
 // ShrinkBriefly is Shrink for a budget of a few dozen runs. It removes parts, the most telling first, and hardly simplifies
 // those that stay: each such change costs a run, and makes the plan more fragile.
-func (l *Limits) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
+func (l *Limits) ShrinkBriefly(p *scenarios.Plan, fails func(*scenarios.Plan) bool, budget int) (*scenarios.Plan, int) {
 	s := &shrinker{best: p, fails: fails, left: budget, quick: true, limits: l}
 	s.shorten()
 	s.try(s.resetSettings)
@@ -25,16 +26,16 @@ func (l *Limits) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int) (*Pl
 	s.cheapClients()
 	s.blocks()
 	s.ops()
-	if !s.best.sharesJVMs() {
+	if !s.best.SharesJVMs() {
 		s.servers()
 	}
-	if s.best.isCheapIfShort() && !s.limits.needsClients(s.best) {
+	if isCheapIfShort(s.best) && !s.limits.needsClients(s.best) {
 		s.ownClients()
 	}
 	for s.mayDependOnTiming() && (s.advances(s.faults) || s.advances(s.retime)) {
 		s.cheapClients()
 	}
-	if s.best.isCheapIfShort() && !s.limits.needsClients(s.best) {
+	if isCheapIfShort(s.best) && !s.limits.needsClients(s.best) {
 		for s.advances(s.retimeClients) {
 		}
 	}
@@ -48,13 +49,10 @@ func (l *Limits) ShrinkBriefly(p *Plan, fails func(*Plan) bool, budget int) (*Pl
 // cheapClients makes clients idle, unless they are JVMs of a shared start-up. Each such try needs a new start-up, and a saved
 // plan without them would need its own in every later test.
 func (s *shrinker) cheapClients() {
-	if !s.best.sharesJVMs() && (len(s.best.Ops) > 0 || !s.limits.needsClients(s.best)) {
+	if !s.best.SharesJVMs() && (len(s.best.Ops) > 0 || !s.limits.needsClients(s.best)) {
 		s.clients()
 	}
 }
-
-// sharesJVMs reports whether the clients are JVMs of a shared start-up.
-func (p *Plan) sharesJVMs() bool { return p.LeanJVM && p.Root != nil && p.Root.Clients > 0 }
 
 // runsInFull reports whether each candidate costs about as much as a seed: its clients bring their own load, and they are real
 // programs or are owed their time or their peers.
@@ -64,7 +62,9 @@ func (s *shrinker) runsInFull() bool {
 }
 
 // isCheapIfShort reports whether the cost of a run is that of clients that loop, and not that of starting real programs.
-func (p *Plan) isCheapIfShort() bool { return len(p.Ops) == 0 && !p.GuestServers && p.Root == nil }
+func isCheapIfShort(p *scenarios.Plan) bool {
+	return len(p.Ops) == 0 && !p.GuestServers && p.Root == nil
+}
 
 // shorten tries the shortest plan in which every fault begins, and otherwise halves the duration.
 func (s *shrinker) shorten() {
@@ -73,14 +73,14 @@ func (s *shrinker) shorten() {
 		least = max(least, c.At+aftermath)
 	}
 	endsBy := func(end clock.Span) bool {
-		return end <= s.best.Duration*2/3 && s.try(func(p *Plan) { p.endBy(end) })
+		return end <= s.best.Duration*2/3 && s.try(func(p *scenarios.Plan) { endBy(p, end) })
 	}
 	endsBy(least)
 	for endsBy(max(least, s.best.Duration/2)) {
 	}
 }
 
-func (s *shrinker) resetSettings(p *Plan) {
+func (s *shrinker) resetSettings(p *scenarios.Plan) {
 	p.Mixed, p.Beyond = 0, false
 	knobs, _ := s.limits.resets()
 	for _, back := range knobs {
@@ -91,12 +91,12 @@ func (s *shrinker) resetSettings(p *Plan) {
 // mayDependOnTiming reports whether retime is worth its runs. One fault is usually the true cause.
 func (s *shrinker) mayDependOnTiming() bool {
 	p := s.best
-	cheap := p.isCheapIfShort() && p.Duration <= 2*shortestDuration
+	cheap := isCheapIfShort(p) && p.Duration <= 2*shortestDuration
 	return len(p.Faults) > 1 || len(p.Faults) == 1 && cheap
 }
 
 // activeClients returns those that are not idle.
-func (p *Plan) activeClients() (all []int) {
+func activeClients(p *scenarios.Plan) (all []int) {
 	for c := 1; c <= p.Clients; c++ {
 		if !slices.Contains(p.Idle, c) {
 			all = append(all, c)
@@ -105,15 +105,15 @@ func (p *Plan) activeClients() (all []int) {
 	return all
 }
 
-func (p *Plan) makeIdle(clients ...int) {
+func makeIdle(p *scenarios.Plan, clients ...int) {
 	p.Idle = append(p.Idle, clients...)
 	slices.Sort(p.Idle)
 }
 
 // retimeClients tries the plan without its last client, under other timings.
 func (s *shrinker) retimeClients() {
-	if active := s.best.activeClients(); len(active) > 1 {
-		s.lucky(fewNoises, func(p *Plan) { p.makeIdle(active[len(active)-1]) })
+	if active := activeClients(s.best); len(active) > 1 {
+		s.lucky(fewNoises, func(p *scenarios.Plan) { makeIdle(p, active[len(active)-1]) })
 	}
 }
 
@@ -127,11 +127,11 @@ func (s *shrinker) retime() {
 		}
 		noises = 1
 	}
-	if s.lucky(noises, func(p *Plan) { p.Faults = p.Faults[:0] }) || len(s.best.Faults) == 1 {
+	if s.lucky(noises, func(p *scenarios.Plan) { p.Faults = p.Faults[:0] }) || len(s.best.Faults) == 1 {
 		return
 	}
 	for _, c := range slices.Backward(s.best.Faults) {
-		if s.lucky(noises, func(p *Plan) { p.Faults = []fault.Clause{c} }) {
+		if s.lucky(noises, func(p *scenarios.Plan) { p.Faults = []fault.Clause{c} }) {
 			return
 		}
 	}
@@ -142,7 +142,7 @@ func (s *shrinker) narrowTargets() {
 	for i, c := range s.best.Faults {
 		for _, simpler := range c.Simpler(s.best.Servers) {
 			if s.best.Servers >= fewVoters && simpler.Who != c.Who && simpler.Who == fault.Minority() {
-				s.try(func(p *Plan) { p.Faults[i] = simpler })
+				s.try(func(p *scenarios.Plan) { p.Faults[i] = simpler })
 			}
 		}
 	}

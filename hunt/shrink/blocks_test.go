@@ -1,4 +1,4 @@
-package scenarios_test
+package shrink_test
 
 import (
 	"slices"
@@ -23,6 +23,6 @@ func TestShrinkQuicklyRemovesLargeBlocksFirst(t *testing.T) {
 	has := func(c *scenarios.Plan, want workloads.Op) bool {
 		return slices.ContainsFunc(c.Ops, func(op workloads.Op) bool { return op.Client == want.Client && op.At == want.At })
 	}
-	small, _ := scenarios.ShrinkQuickly(p, func(c *scenarios.Plan) bool { return has(c, p.Ops[130]) && has(c, p.Ops[332]) }, 12)
+	small, _ := quickly(p, func(c *scenarios.Plan) bool { return has(c, p.Ops[130]) && has(c, p.Ops[332]) }, 12)
 	require.LessOrEqual(t, len(small.Ops), 30)
 }

@@ -1,10 +1,11 @@
-package scenarios
+package shrink
 
 import (
 	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -23,7 +24,7 @@ type calmRun struct {
 }
 
 // requestsOf returns the timetable of a candidate that has passed, or nil.
-func (g *guesser) requestsOf(p *Plan) caveats.Timetable {
+func (g *guesser) requestsOf(p *scenarios.Plan) caveats.Timetable {
 	if p == nil || g.run.Requests == nil {
 		return nil
 	}
@@ -85,7 +86,7 @@ func (g *guesser) elsewhere(needed clues.Fault) bool {
 		return false
 	}
 	targets := []fault.Who{c.Who}
-	for _, client := range g.best.activeClients() {
+	for _, client := range activeClients(g.best) {
 		if c.Who.Index > 0 && client != c.Who.Index {
 			targets = append(targets, fault.Client(client))
 		}
@@ -93,7 +94,7 @@ func (g *guesser) elsewhere(needed clues.Fault) bool {
 	c.Nth, c.Of = min(c.Nth, 1), fault.Who{}
 	var variants []fault.Clause
 	tooLate := func(at clock.Span) bool { // for the contract of a hunt
-		return g.limits != nil && at > max(needed.Begin, clock.Span(g.limits.scenario.Duration))
+		return g.limits != nil && at > max(needed.Begin, clock.Span(g.limits.terms.Duration))
 	}
 	for _, at := range slices.Insert(slices.DeleteFunc(g.calm.moments(c), tooLate), 0, wholeMillis(needed.Begin)) {
 		for _, who := range targets {

@@ -1,4 +1,4 @@
-package scenarios_test
+package shrink_test
 
 import (
 	"hash/fnv"
@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -70,7 +71,7 @@ func TestShrinkFindsWhatTheFailureNeeds(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p := crowded(t)
 		faults, ops := some(t, p.Faults, "fault"), some(t, p.Ops, "op")
-		small, _ := scenarios.Shrink(p, needs(faults, ops), plenty)
+		small, _ := shrink.Plan(p, needs(faults, ops), plenty)
 		if len(small.Faults) != len(faults) || !reflect.DeepEqual(small.Ops, append([]workloads.Op{}, ops...)) {
 			t.Fatalf("needed %v and %v, kept %v and %v", faults, ops, small.Faults, small.Ops)
 		}
@@ -102,7 +103,7 @@ func TestShrinkReturnsAPlanThatFails(t *testing.T) {
 		fails := whim(p, rapid.Byte().Draw(t, "salt"))
 		budget := rapid.SampledFrom([]int{0, 1, 7, 50, plenty}).Draw(t, "budget")
 		calls := 0
-		small, runs := scenarios.Shrink(p, func(c *scenarios.Plan) bool {
+		small, runs := shrink.Plan(p, func(c *scenarios.Plan) bool {
 			calls++
 			if err := c.Validate(); err != nil {
 				t.Fatalf("an impossible plan was tried: %v", err)
@@ -141,8 +142,8 @@ func TestShrinkIsDeterministic(t *testing.T) {
 		p := crowded(t)
 		fails := whim(p, rapid.Byte().Draw(t, "salt"))
 		budget := rapid.IntRange(0, 200).Draw(t, "budget")
-		one, first := scenarios.Shrink(p, fails, budget)
-		two, second := scenarios.Shrink(p, fails, budget)
+		one, first := shrink.Plan(p, fails, budget)
+		two, second := shrink.Plan(p, fails, budget)
 		if string(one.JSON()) != string(two.JSON()) || first != second {
 			t.Fatalf("%d runs gave\n%s\nthen %d gave\n%s", first, one.JSON(), second, two.JSON())
 		}
@@ -157,7 +158,7 @@ func TestShrinkUsesItsBudget(t *testing.T) {
 		fails := needs(some(t, p.Faults, "fault"), some(t, p.Ops, "op"))
 		size := len(p.Faults) + len(p.Ops) + 1
 		for budget := 0; budget < 60; budget += 5 {
-			small, _ := scenarios.Shrink(p, fails, budget)
+			small, _ := shrink.Plan(p, fails, budget)
 			now := len(small.Faults) + len(small.Ops)
 			if now > size {
 				t.Fatalf("a budget of %d gives %d parts, less gave %d", budget, now, size)
@@ -173,7 +174,7 @@ func TestShrinkShortensFaultsTriggersAndTheRun(t *testing.T) {
 	p := scenarios.Servers().Draw(1)
 	p.Ops = []workloads.Op{}
 	p.Faults = []fault.Clause{{Kind: fault.Isolate, Who: fault.Client(1), At: 1e9, For: 8e9, On: fault.OnAcquire, Nth: 5}}
-	small, _ := scenarios.Shrink(p, func(c *scenarios.Plan) bool {
+	small, _ := shrink.Plan(p, func(c *scenarios.Plan) bool {
 		return len(c.Faults) == 1 && c.Faults[0].For >= 3e9 && c.Faults[0].Nth >= 3 && time.Duration(c.Duration) >= 5*time.Second
 	}, plenty)
 	require.Equal(t, []fault.Clause{{Kind: fault.Isolate, Who: fault.Client(1), At: 1e9, For: 4e9, On: fault.OnAcquire, Nth: 3}}, small.Faults)
@@ -188,7 +189,7 @@ func TestShrinkTakesAwayBranches(t *testing.T) {
 	p.Noise = append(p.Noise, scenarios.NoiseInterval{From: 1e9, Key: 2}, scenarios.NoiseInterval{From: 2e9, Key: 3}, scenarios.NoiseInterval{From: 3e9, Key: 4})
 	whole := scenarios.Noise{p.Noise[0], p.Noise[1], p.Noise[2], p.Noise[3]}
 	needed := p.Noise[2]
-	small, _ := scenarios.Shrink(p, func(c *scenarios.Plan) bool {
+	small, _ := shrink.Plan(p, func(c *scenarios.Plan) bool {
 		if len(c.Noise) < len(whole) {
 			require.Empty(t, c.Ops, "the noise comes last")
 		}
@@ -210,11 +211,11 @@ func TestShrinkQuicklyFindsWhatTheFailureNeeds(t *testing.T) {
 			passed[string(c.Compact())] = !needs(faults, ops)(c)
 			return !passed[string(c.Compact())]
 		}
-		small, quick := scenarios.ShrinkQuickly(p, fails, plenty)
+		small, quick := quickly(p, fails, plenty)
 		require.Len(t, small.Faults, len(faults))
 		require.Len(t, small.Ops, len(ops))
 		clear(passed)
-		_, thorough := scenarios.Shrink(p, fails, plenty)
+		_, thorough := shrink.Plan(p, fails, plenty)
 		require.LessOrEqual(t, quick, thorough)
 	})
 }
@@ -224,11 +225,15 @@ func TestShrinkSkipsTheStepsBetween(t *testing.T) {
 	p := scenarios.Servers().Draw(1)
 	p.Ops, p.Faults = []workloads.Op{}, []fault.Clause{{Kind: fault.Isolate, Who: fault.Client(1), At: 1e9, For: 8e9}}
 	var tried []time.Duration
-	scenarios.ShrinkQuickly(p, func(c *scenarios.Plan) bool {
+	quickly(p, func(c *scenarios.Plan) bool {
 		if len(c.Faults) == 1 && !slices.Contains(tried, time.Duration(c.Faults[0].For)) {
 			tried = append(tried, time.Duration(c.Faults[0].For))
 		}
 		return len(c.Faults) == 1
 	}, plenty)
 	require.Equal(t, []time.Duration{8 * time.Second, 4 * time.Second, time.Millisecond}, tried)
+}
+
+func quickly(p *scenarios.Plan, fails func(*scenarios.Plan) bool, budget int) (*scenarios.Plan, int) {
+	return unlimited.Shrink(p, fails, budget, true)
 }

@@ -1,9 +1,10 @@
-package scenarios
+package shrink
 
 import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -19,7 +20,7 @@ func (s *shrinker) periods(n int) {
 		from, to := times[i*len(times)/n], times[(i+1)*len(times)/n-1]
 		inPeriod := func(op workloads.Op) bool { return from <= op.At && op.At <= to }
 		if slices.ContainsFunc(s.best.Ops, inPeriod) {
-			s.try(func(p *Plan) { p.Ops = slices.DeleteFunc(p.Ops, inPeriod) })
+			s.try(func(p *scenarios.Plan) { p.Ops = slices.DeleteFunc(p.Ops, inPeriod) })
 		}
 	}
 }

@@ -1,9 +1,10 @@
-package scenarios
+package shrink
 
 import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -22,8 +23,8 @@ const (
 
 // simplerFault reports whether the plan fails with one such fault in place of its own.
 func (g *guesser) simplerFault(run *clues.Run) bool {
-	active := g.best.activeClients()
-	if !g.best.isCheapIfShort() || len(active) == 0 || len(active) == 1 && len(g.best.Faults) == 1 || len(g.best.Faults) == 0 {
+	active := activeClients(g.best)
+	if !isCheapIfShort(g.best) || len(active) == 0 || len(active) == 1 && len(g.best.Faults) == 1 || len(g.best.Faults) == 0 {
 		return false
 	}
 	sole, rivals := active[0], active[1:]
@@ -53,9 +54,9 @@ func hitsClient(c fault.Clause) bool {
 
 // alone tries the plan with one fault, without some clients, and with another duration.
 func (g *guesser) alone(c fault.Clause, idle []int, duration clock.Span) bool {
-	return !g.calm.rulesOut(c, g.granted(duration)) && g.tryPlain(func(p *Plan) {
+	return !g.calm.rulesOut(c, g.granted(duration)) && g.tryPlain(func(p *scenarios.Plan) {
 		p.Faults, p.Duration = []fault.Clause{c}, min(g.longest, duration)
-		p.makeIdle(idle...)
+		makeIdle(p, idle...)
 	})
 }
 
@@ -91,14 +92,14 @@ func (g *guesser) oneLostSession(client int, idle []int, at clock.Span) bool {
 
 // ownClients tries each fault of a client with only that client.
 func (s *shrinker) ownClients() {
-	active := s.best.activeClients()
+	active := activeClients(s.best)
 	for _, c := range slices.Backward(s.best.Faults) {
 		if len(active) < 2 || !hitsClient(c) {
 			continue
 		}
 		own := max(0, slices.Index(active, c.Who.Index))
 		rivals := slices.Delete(slices.Clone(active), own, own+1)
-		if s.try(func(p *Plan) { p.Faults = []fault.Clause{c}; p.makeIdle(rivals...) }) {
+		if s.try(func(p *scenarios.Plan) { p.Faults = []fault.Clause{c}; makeIdle(p, rivals...) }) {
 			return
 		}
 	}

@@ -1,4 +1,4 @@
-package scenarios
+package shrink
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -78,8 +79,8 @@ func (g *guesser) bisect() {
 
 // tryPlain is try for a guess. Where runs are costly it also resets the settings, which seldom matter. That saves a run, and the
 // control of its result.
-func (g *guesser) tryPlain(change func(*Plan)) bool {
-	return g.try(func(p *Plan) {
+func (g *guesser) tryPlain(change func(*scenarios.Plan)) bool {
+	return g.try(func(p *scenarios.Plan) {
 		change(p)
 		if g.runsInFull() {
 			g.resetSettings(p)
@@ -89,9 +90,9 @@ func (g *guesser) tryPlain(change func(*Plan)) bool {
 
 // keepPlain is keep for a guess.
 func (g *guesser) keepPlain(faults []fault.Clause, end clock.Span) bool {
-	return g.tryPlain(func(p *Plan) {
+	return g.tryPlain(func(p *scenarios.Plan) {
 		p.Faults = faults
-		p.endBy(end)
+		endBy(p, end)
 	})
 }
 
@@ -105,9 +106,9 @@ func (g *guesser) granted(duration clock.Span) clock.Span {
 
 // keep tries the plan with only these faults, and with an end no later than the given one.
 func (g *guesser) keep(faults []clues.Fault, end clock.Span) bool {
-	return g.try(func(p *Plan) {
+	return g.try(func(p *scenarios.Plan) {
 		p.Faults = g.clauses(faults...)
-		p.endBy(end)
+		endBy(p, end)
 	})
 }
 
@@ -124,7 +125,7 @@ func (g *guesser) clauses(faults ...clues.Fault) []fault.Clause {
 }
 
 // endBy shortens the plan, and removes the faults and operations that would begin after its end.
-func (p *Plan) endBy(end clock.Span) {
+func endBy(p *scenarios.Plan, end clock.Span) {
 	end = max(shortestDuration, clock.Span(time.Duration(end).Round(time.Millisecond)))
 	if end >= p.Duration {
 		return
@@ -152,7 +153,7 @@ func (g *guesser) endOutage() {
 	if !g.runsInFull() || g.limits == nil {
 		return
 	}
-	usual := clock.Span(g.limits.scenario.Duration)
+	usual := clock.Span(g.limits.terms.Duration)
 	earlier := slices.DeleteFunc(slices.Clone(g.fired), func(f clues.Fault) bool { return f.Begin >= usual })
 	if g.best.Duration > 3*usual && g.keep(earlier, usual) {
 		g.fired = earlier
@@ -193,14 +194,14 @@ func (g *guesser) endAfterOne(f clues.Fault) clock.Span {
 // allAtOnce tries the likeliest fault together with the cited operations and the usual settings. A run that fails waits
 // long for the system to recover, so each step that this saves costs several times as much as a wrong guess.
 func (g *guesser) allAtOnce() bool {
-	if len(g.fired) == 0 || !slices.Contains(g.best.citedOps(g.evidence, fewOps), true) {
+	if len(g.fired) == 0 || !slices.Contains(citedOps(g.best, g.evidence, fewOps), true) {
 		return false
 	}
 	likeliest := clues.Suspects(g.fired, g.evidence)[0]
-	return g.try(func(p *Plan) {
+	return g.try(func(p *scenarios.Plan) {
 		p.Faults = g.clauses(likeliest)
-		p.endBy(g.endAfterOne(likeliest))
-		p.keepOps(p.citedOps(g.evidence, fewOps))
+		endBy(p, g.endAfterOne(likeliest))
+		keepOps(p, citedOps(p, g.evidence, fewOps))
 		g.resetSettings(p)
 	})
 }
@@ -224,7 +225,7 @@ func (g *guesser) oneFault() bool {
 
 // oneEarlyFault tries faults alone in the shortest plan. Programs that loop reach each trigger in their first turns.
 func (g *guesser) oneEarlyFault(likely []clues.Fault) bool {
-	if !g.best.isCheapIfShort() {
+	if !isCheapIfShort(g.best) {
 		return false
 	}
 	brief := slices.DeleteFunc(slices.Clone(likely), func(f clues.Fault) bool { return !g.fitsShortest(f) })
@@ -259,15 +260,15 @@ const fewOps, moreOps = 2, 8
 // fewerOps tries the plan with only the operations that lead to the evidence.
 func (g *guesser) fewerOps() {
 	for _, depth := range []int{fewOps, moreOps} {
-		cited := g.best.citedOps(g.evidence, depth)
-		if !slices.Contains(cited, true) || g.try(func(p *Plan) { p.keepOps(cited) }) {
+		cited := citedOps(g.best, g.evidence, depth)
+		if !slices.Contains(cited, true) || g.try(func(p *scenarios.Plan) { keepOps(p, cited) }) {
 			return
 		}
 	}
 }
 
 // citedOps marks the last so many operations that each cited client began before its evidence.
-func (p *Plan) citedOps(evidence []clues.Event, depth int) []bool {
+func citedOps(p *scenarios.Plan, evidence []clues.Event, depth int) []bool {
 	cited := make([]bool, len(p.Ops))
 	for _, e := range evidence {
 		left := depth
@@ -282,7 +283,7 @@ func (p *Plan) citedOps(evidence []clues.Event, depth int) []bool {
 }
 
 // keepOps removes the other operations, and makes idle each client that loses all of its own.
-func (p *Plan) keepOps(keep []bool) {
+func keepOps(p *scenarios.Plan, keep []bool) {
 	all := p.Ops
 	p.Ops = []workloads.Op{}
 	busy := make([]bool, p.Clients+1)
@@ -293,7 +294,7 @@ func (p *Plan) keepOps(keep []bool) {
 	}
 	for _, op := range all {
 		if !busy[op.Client] && !slices.Contains(p.Idle, op.Client) {
-			p.makeIdle(op.Client)
+			makeIdle(p, op.Client)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package scenarios
+package shrink
 
 import (
 	"slices"
@@ -73,7 +73,7 @@ const mostCutClients = 3
 // a session and exhausts the retries.
 func (g *guesser) cutAfterSetUp() bool {
 	var cuts []fault.Clause
-	for _, client := range g.best.activeClients() {
+	for _, client := range activeClients(g.best) {
 		cuts = append(cuts, fault.Clause{Kind: fault.Cut, Who: fault.Client(client), At: settledIn, For: 2 * g.best.Session, Scaled: true})
 	}
 	return g.anyInvented(cuts, mostCutClients)

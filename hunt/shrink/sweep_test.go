@@ -1,4 +1,4 @@
-package scenarios_test
+package shrink_test
 
 import (
 	"slices"
@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -27,7 +28,7 @@ func guessedFaults(s *scenarios.Scenario, change func(*clues.Run)) (tried []stri
 		return caveats.Timetable{{Class: sweptClass, Writes: true, Times: times}, {Class: "getData:/jobs/*", Times: times}}
 	}
 	change(run)
-	scenarios.LimitsOf(s, p, clues.Premises{Clients: true}).Guess(p, run, "stall", func(q *scenarios.Plan) bool {
+	shrink.LimitsOf(s, p, clues.Premises{Clients: true}).Guess(p, run, "stall", func(q *scenarios.Plan) bool {
 		if len(q.Faults) == 1 && q.Faults[0].Request != "" {
 			tried = append(tried, q.Faults[0].String())
 		}

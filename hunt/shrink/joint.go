@@ -1,4 +1,4 @@
-package scenarios
+package shrink
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -31,7 +32,7 @@ func (s *shrinker) pairs() {
 	parts := func() int { return len(s.best.Faults) + len(s.best.Ops) }
 	for i := 0; i < parts() && parts() <= fewParts; i++ {
 		for j := i + 1; j < parts(); {
-			if s.try(func(p *Plan) { p.removePart(j); p.removePart(i) }) {
+			if s.try(func(p *scenarios.Plan) { removePart(p, j); removePart(p, i) }) {
 				j = i + 1
 			} else {
 				j++
@@ -41,7 +42,7 @@ func (s *shrinker) pairs() {
 }
 
 // removePart counts the faults first.
-func (p *Plan) removePart(i int) {
+func removePart(p *scenarios.Plan, i int) {
 	if n := len(p.Faults); i < n {
 		p.Faults = slices.Delete(p.Faults, i, i+1)
 	} else {
@@ -65,7 +66,7 @@ func (s *shrinker) substitute(gone int) bool {
 			continue
 		}
 		for _, c := range stronger(s.best.Faults[i], s.best.Faults[gone]) {
-			if s.try(func(p *Plan) {
+			if s.try(func(p *scenarios.Plan) {
 				p.Faults[i] = c
 				p.Faults = slices.Delete(p.Faults, gone, gone+1)
 			}) {
@@ -110,7 +111,7 @@ const (
 // what decides it in the smaller plan need not be what decided it in the larger one.
 func (s *shrinker) luck() {
 	for i := 0; i < len(s.best.Faults) && len(s.best.Faults) <= fewParts; {
-		if !s.lucky(manyNoises, func(p *Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) }) {
+		if !s.lucky(manyNoises, func(p *scenarios.Plan) { p.Faults = slices.Delete(p.Faults, i, i+1) }) {
 			i++
 		}
 	}
@@ -122,7 +123,7 @@ func (s *shrinker) crowds(noises uint64) (any bool) {
 	for part := 2; part <= 4 && len(s.best.Ops) > fewParts; part *= 2 {
 		chunk := len(s.best.Ops) / part
 		for from := 0; from+chunk <= len(s.best.Ops); {
-			if !s.lucky(noises, func(p *Plan) { p.Ops = slices.Delete(p.Ops, from, from+chunk) }) {
+			if !s.lucky(noises, func(p *scenarios.Plan) { p.Ops = slices.Delete(p.Ops, from, from+chunk) }) {
 				from += chunk
 				continue
 			}
@@ -132,9 +133,9 @@ func (s *shrinker) crowds(noises uint64) (any bool) {
 	return any
 }
 
-func (s *shrinker) lucky(noises uint64, change func(*Plan)) bool {
+func (s *shrinker) lucky(noises uint64, change func(*scenarios.Plan)) bool {
 	for key := range noises {
-		if s.try(func(p *Plan) { change(p); p.Noise[0].Key = key + 1 }) {
+		if s.try(func(p *scenarios.Plan) { change(p); p.Noise[0].Key = key + 1 }) {
 			return true
 		}
 	}
@@ -146,14 +147,14 @@ func (s *shrinker) merge() {
 	for from := s.best.Clients; from > 1; from-- {
 		for to := 1; to <= s.best.Clients; to++ {
 			if to != from && !slices.Contains(s.best.Idle, to) && !slices.Contains(s.best.Idle, from) {
-				s.try(func(p *Plan) { p.moveOps(from, to) })
+				s.try(func(p *scenarios.Plan) { moveOps(p, from, to) })
 			}
 		}
 	}
 }
 
 // moveOps keeps the operations of a client in the order of time.
-func (p *Plan) moveOps(from, to int) {
+func moveOps(p *scenarios.Plan, from, to int) {
 	for i := range p.Ops {
 		if p.Ops[i].Client == from {
 			p.Ops[i].Client = to
@@ -175,7 +176,7 @@ func (s *shrinker) earlier() {
 	first := slices.MinFunc(s.best.Ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) }).At
 	for by := first - clock.Span(resolved.WarmUp); by >= shortPull; by /= 2 {
 		by = clock.Span(time.Duration(by) / time.Millisecond * time.Millisecond)
-		if s.try(func(p *Plan) { p.pull(by) }) {
+		if s.try(func(p *scenarios.Plan) { pull(p, by) }) {
 			return
 		}
 	}
@@ -184,7 +185,7 @@ func (s *shrinker) earlier() {
 // shortPull is not worth a run.
 const shortPull = clock.Span(50 * time.Millisecond)
 
-func (p *Plan) pull(by clock.Span) {
+func pull(p *scenarios.Plan, by clock.Span) {
 	for i := range p.Ops {
 		p.Ops[i].At -= by
 	}

@@ -1,4 +1,4 @@
-package scenarios
+package shrink
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -15,11 +16,11 @@ import (
 // instant, where the plan then fails as well. "When A has the lock" still means the same after a change
 // that makes the program a millisecond faster, and "at 0.561s" does not. Seen is the evidence of the plan's
 // run; fails and budget are as for Shrink.
-func Anchor(p *Plan, seen *history.Log, fails func(*Plan) bool, budget int) *Plan {
+func Anchor(p *scenarios.Plan, seen *history.Log, fails func(*scenarios.Plan) bool, budget int) *scenarios.Plan {
 	s, all := &shrinker{best: p, fails: fails, left: budget}, sim.Occasions(seen)
 	for i, c := range p.Faults {
 		for _, o := range anchors(c, all) {
-			if s.try(func(p *Plan) { p.Faults[i] = anchored(c, o) }) {
+			if s.try(func(p *scenarios.Plan) { p.Faults[i] = anchored(c, o) }) {
 				break
 			}
 		}

@@ -1,4 +1,4 @@
-package scenarios
+package shrink
 
 import (
 	"cmp"
@@ -120,7 +120,7 @@ func (g *guesser) asDrawn(c fault.Clause) (_ fault.Clause, allowed bool) {
 	like, found := g.longestOnClient(c.Kind)
 	if !found {
 		i := slices.IndexFunc(g.planned, patterns.IsDrawn)
-		if i < 0 || g.limits != nil && g.limits.scenario.Faults.Max == 0 {
+		if i < 0 || g.limits != nil && g.limits.terms.Faults.Max == 0 {
 			return c, false
 		}
 		like = g.planned[i]
@@ -130,7 +130,7 @@ func (g *guesser) asDrawn(c fault.Clause) (_ fault.Clause, allowed bool) {
 		c.Pattern = patterns.ExpiryAfterRequests
 	}
 	if g.limits != nil && c.Waits() {
-		c.Before = g.limits.scenario.gate().Until
+		c.Before = g.limits.terms.Gate.Until
 	}
 	return c, g.limits == nil || g.limits.passesGate(c) && g.limits.allowsFault(c)
 }

@@ -1,9 +1,10 @@
-package scenarios
+package shrink
 
 import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
@@ -21,7 +22,7 @@ const (
 
 // lostReplyOfServer reports whether the plan fails with the last reply that a server has lost, and the restarts before that.
 func (g *guesser) lostReplyOfServer() bool {
-	if g.limits == nil || g.best.AimsAtZooKeeper || !g.limits.scenario.sharesSeeds(1) {
+	if g.limits == nil || g.best.AimsAtZooKeeper || !g.limits.terms.DrawsAtEnsemble {
 		return false
 	}
 	for _, m := range slices.Backward(g.run.Mishaps) {
@@ -38,7 +39,7 @@ func (g *guesser) loseAfterRestarts(m caveats.Mishap) bool {
 		return false
 	}
 	with := func(faults ...fault.Clause) bool {
-		return g.try(func(p *Plan) { p.Faults, p.AimsAtZooKeeper = faults, true })
+		return g.try(func(p *scenarios.Plan) { p.Faults, p.AimsAtZooKeeper = faults, true })
 	}
 	restarts := g.restartsBefore(m.At)
 	if with(restarts...) {
@@ -66,7 +67,7 @@ func (g *guesser) restartsBefore(end clock.Span) []fault.Clause {
 		for _, server := range f.Servers {
 			who, at := fault.Server(server), wholeMillis(f.Begin)
 			again := slices.ContainsFunc(restarts, func(r fault.Clause) bool { return r.Who == who })
-			if server > g.limits.scenario.System.Ensemble() && !again && len(restarts) < mostRestarts {
+			if server > g.limits.terms.Ensemble && !again && len(restarts) < mostRestarts {
 				restarts = slices.Insert(restarts, 0, fault.Clause{Kind: c.Kind, Who: who, At: at, For: c.For, Pattern: c.Pattern})
 			}
 		}

@@ -1,4 +1,4 @@
-package scenarios
+package shrink
 
 import (
 	"slices"
@@ -58,7 +58,7 @@ func (g *guesser) interruptedWork() bool {
 // sweeps reports whether the guesses of this file apply. A recipe has simplerFault instead, whose plans lack the load and the
 // peers that a service with invariants needs.
 func (g *guesser) sweeps() bool {
-	return g.limits != nil && (g.runsInFull() || g.limits.keep.Invariant && g.best.isCheapIfShort())
+	return g.limits != nil && (g.runsInFull() || g.limits.keep.Invariant && isCheapIfShort(g.best))
 }
 
 // sweep tries each of some faults alone, at the first late write of its class, then at the second, and so on.
@@ -81,8 +81,8 @@ func (g *guesser) findLateLoad() {
 	if !g.sweeps() {
 		return
 	}
-	end := min(g.best.Duration, clock.Span(g.limits.scenario.Duration))
-	if until := g.limits.scenario.gate().Until; until > 0 {
+	end := min(g.best.Duration, clock.Span(g.limits.terms.Duration))
+	if until := g.limits.terms.Gate.Until; until > 0 {
 		end = min(end, until)
 	}
 	if writes := between(g.calm.requests.Writes(), 0, end); len(writes) > 0 {

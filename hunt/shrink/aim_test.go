@@ -1,4 +1,4 @@
-package scenarios_test
+package shrink_test
 
 import (
 	"slices"
@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -60,6 +61,6 @@ func TestBriefShrinkingEndsIfAllClientsMustStay(t *testing.T) {
 	s := scenarios.Servers()
 	p, _ := stallOfThreeResets(s)
 	needsAll := func(q *scenarios.Plan) bool { return len(q.Faults) == 3 }
-	_, runs := scenarios.LimitsOf(s, p, clues.Premises{Clients: true}).ShrinkBriefly(p, needsAll, 100)
+	_, runs := shrink.LimitsOf(s, p, clues.Premises{Clients: true}).ShrinkBriefly(p, needsAll, 100)
 	require.Less(t, runs, 20)
 }

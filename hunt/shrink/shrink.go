@@ -1,4 +1,4 @@
-package scenarios
+package shrink
 
 import (
 	"crypto/sha256"
@@ -6,26 +6,19 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
-// Shrink makes a failing plan small: it takes away faults, operations, clients and servers, and
+// Plan makes a failing plan small: it takes away faults, operations, clients and servers, and
 // shortens what is left, as long as fails says that the plan still fails in the same way.
 // It runs to a fixpoint or until budget calls of fails are spent; it counts runs and not
 // seconds, so that its result does not depend on the machine. It returns the smallest
 // plan that failed, and the runs it took.
-func Shrink(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
-	s := &shrinker{best: p, fails: fails, left: budget}
-	s.toFixpoint()
-	return s.best, budget - s.left
-}
-
-// ShrinkQuickly is Shrink for plans whose runs are expensive. It leaves out the passes that rarely succeed, and simplifies
-// each fault only once. Within the budget, no single fault or operation can be removed from its result.
-func ShrinkQuickly(p *Plan, fails func(*Plan) bool, budget int) (*Plan, int) {
-	s := &shrinker{best: p, fails: fails, left: budget, quick: true}
-	s.toFixpoint()
-	return s.best, budget - s.left
+func Plan(p *scenarios.Plan, fails func(*scenarios.Plan) bool, budget int) (*scenarios.Plan, int) {
+	var unlimited *Limits
+	return unlimited.Shrink(p, fails, budget, false)
 }
 
 func (s *shrinker) toFixpoint() {
@@ -65,14 +58,14 @@ func (s *shrinker) singly() {
 	s.simplify()
 	s.duration()
 	if s.best.Mixed > 0 {
-		s.try(func(p *Plan) { p.Mixed = 0 })
+		s.try(func(p *scenarios.Plan) { p.Mixed = 0 })
 	}
 	s.knobs()
 	if s.best.Policy != "" {
-		s.try(func(p *Plan) { p.Policy = "" })
+		s.try(func(p *scenarios.Plan) { p.Policy = "" })
 	}
 	if s.best.Beyond {
-		s.try(func(p *Plan) { p.Beyond = false })
+		s.try(func(p *scenarios.Plan) { p.Beyond = false })
 	}
 	s.noise()
 }
@@ -83,7 +76,7 @@ func (s *shrinker) knobs() {
 	for _, back := range knobs {
 		k := s.best.Knobs
 		if back(&k); k != s.best.Knobs {
-			s.try(func(p *Plan) { back(&p.Knobs) })
+			s.try(func(p *scenarios.Plan) { back(&p.Knobs) })
 		}
 	}
 	for _, back := range modes {
@@ -91,26 +84,26 @@ func (s *shrinker) knobs() {
 		back(&m)
 		strandsSpares := s.best.Spares > 0 && m.Reconfig != s.best.Modes.Reconfig
 		if m != s.best.Modes && !strandsSpares {
-			s.try(func(p *Plan) { back(&p.Modes) })
+			s.try(func(p *scenarios.Plan) { back(&p.Modes) })
 		}
 	}
 }
 
 type shrinker struct {
-	best      *Plan
-	fails     func(*Plan) bool
+	best      *scenarios.Plan
+	fails     func(*scenarios.Plan) bool
 	left      int
 	successes int
-	quick     bool                       // see ShrinkQuickly
+	quick     bool                       // see Limits.Shrink
 	passing   map[[sha256.Size]byte]bool // the plans that did not fail, by their hash
-	passed    *Plan                      // the candidate of the last try, if that ran it and it did not fail
+	passed    *scenarios.Plan            // the candidate of the last try, if that ran it and it did not fail
 
 	limits     *Limits
 	lengthened bool // they have given a candidate its duration back
 }
 
 // try runs a changed copy of the best plan and keeps it if it fails as well. Neither the best plan nor one that has passed is run again.
-func (s *shrinker) try(change func(*Plan)) bool {
+func (s *shrinker) try(change func(*scenarios.Plan)) bool {
 	s.passed = nil
 	if s.left == 0 {
 		return false
@@ -119,7 +112,7 @@ func (s *shrinker) try(change func(*Plan)) bool {
 	c.Faults, c.Ops, c.Idle, c.Noise = slices.Clone(c.Faults), slices.Clone(c.Ops), slices.Clone(c.Idle), slices.Clone(c.Noise)
 	c.Lasting = slices.Clone(c.Lasting)
 	change(&c)
-	if slices.ContainsFunc(c.Faults, movesServer) { // a correct client can follow a server only by its name
+	if slices.ContainsFunc(c.Faults, func(c fault.Clause) bool { return c.Kind == fault.Move }) { // a correct client can follow a server only by its name
 		c.Knobs.HostNames = s.best.Knobs.HostNames
 	}
 	if s.limits.restore(&c) {
@@ -147,8 +140,8 @@ func (s *shrinker) try(change func(*Plan)) bool {
 
 // descend applies the furthest of n steps with which the plan still fails, and reports whether there is one. Usually
 // either no step works or all do, so it tries the first and the last before it bisects.
-func (s *shrinker) descend(n int, step func(p *Plan, i int)) bool {
-	works := func(i int) bool { return s.try(func(p *Plan) { step(p, i) }) }
+func (s *shrinker) descend(n int, step func(p *scenarios.Plan, i int)) bool {
+	works := func(i int) bool { return s.try(func(p *scenarios.Plan) { step(p, i) }) }
 	if n == 0 || !works(0) {
 		return false
 	}
@@ -163,27 +156,27 @@ func (s *shrinker) descend(n int, step func(p *Plan, i int)) bool {
 }
 
 func (s *shrinker) faults() {
-	s.minimise(func() int { return len(s.best.Faults) }, func(p *Plan, from, to int) {
+	s.minimise(func() int { return len(s.best.Faults) }, func(p *scenarios.Plan, from, to int) {
 		p.Faults = slices.Delete(p.Faults, from, to)
 	})
-	s.minimise(func() int { return len(s.best.Lasting) }, func(p *Plan, from, to int) {
+	s.minimise(func() int { return len(s.best.Lasting) }, func(p *scenarios.Plan, from, to int) {
 		p.Lasting = slices.Delete(p.Lasting, from, to)
 	})
 }
 
 func (s *shrinker) ops() {
-	s.minimise(func() int { return len(s.best.Ops) }, func(p *Plan, from, to int) {
+	s.minimise(func() int { return len(s.best.Ops) }, func(p *scenarios.Plan, from, to int) {
 		p.Ops = slices.Delete(p.Ops, from, to)
 	})
 }
 
 // minimise is delta debugging (Zeller and Hildebrandt 2002) by complements: take away
 // chunks, halving their size whenever no chunk can go.
-func (s *shrinker) minimise(length func() int, remove func(p *Plan, from, to int)) {
+func (s *shrinker) minimise(length func() int, remove func(p *scenarios.Plan, from, to int)) {
 	for chunk := length(); chunk >= 1; chunk /= 2 {
 		for from := 0; from < length(); {
 			to := min(from+chunk, length())
-			if !s.try(func(p *Plan) { remove(p, from, to) }) {
+			if !s.try(func(p *scenarios.Plan) { remove(p, from, to) }) {
 				from = to
 			}
 		}
@@ -199,7 +192,7 @@ func (s *shrinker) tail() {
 	for lo, hi := clock.Span(0), s.best.Duration; len(s.best.Ops) > manyOps && hi-lo > s.best.Duration/64; {
 		cut := (lo + hi) / 2
 		late := func(o workloads.Op) bool { return o.At >= cut }
-		if !slices.ContainsFunc(s.best.Ops, late) || s.try(func(p *Plan) { p.Ops = slices.DeleteFunc(p.Ops, late) }) {
+		if !slices.ContainsFunc(s.best.Ops, late) || s.try(func(p *scenarios.Plan) { p.Ops = slices.DeleteFunc(p.Ops, late) }) {
 			hi = cut
 		} else {
 			lo = cut
@@ -216,9 +209,9 @@ func (s *shrinker) servers() {
 	if s.best.GuestServers {
 		return
 	}
-	for s.best.Spares == 0 && s.best.Observers > 0 && s.try(func(p *Plan) { p.Servers, p.Observers = p.Servers-1, p.Observers-1 }) {
+	for s.best.Spares == 0 && s.best.Observers > 0 && s.try(func(p *scenarios.Plan) { p.Servers, p.Observers = p.Servers-1, p.Observers-1 }) {
 	}
-	for s.best.Spares+s.best.Observers == 0 && s.best.Servers-2 >= fewVoters && s.try(func(p *Plan) { p.Servers -= 2 }) {
+	for s.best.Spares+s.best.Observers == 0 && s.best.Servers-2 >= fewVoters && s.try(func(p *scenarios.Plan) { p.Servers -= 2 }) {
 	}
 }
 
@@ -227,7 +220,7 @@ func (s *shrinker) servers() {
 func (s *shrinker) successors() {
 	for i := 0; i < len(s.best.Ops); {
 		next := slices.IndexFunc(s.best.Ops[i+1:], func(o workloads.Op) bool { return o.Client == s.best.Ops[i].Client })
-		if next < 0 || !s.try(func(p *Plan) {
+		if next < 0 || !s.try(func(p *scenarios.Plan) {
 			p.Ops[i+1+next].At = p.Ops[i].At
 			p.Ops = slices.Delete(p.Ops, i, i+1)
 		}) {
@@ -242,7 +235,7 @@ func (s *shrinker) clients() {
 		if slices.Contains(s.best.Idle, c) {
 			continue
 		}
-		s.try(func(p *Plan) {
+		s.try(func(p *scenarios.Plan) {
 			p.Idle = append(p.Idle, c)
 			slices.Sort(p.Idle)
 			p.Ops = slices.DeleteFunc(p.Ops, func(o workloads.Op) bool { return o.Client == c })
@@ -258,7 +251,7 @@ func (s *shrinker) triggers() {
 			if s.best.Faults[i].AtCrashPoint() && nth > 8 { // their counts are large, and few of them fail alike
 				nth = min(2*nth, s.best.Faults[i].Nth-1)
 			}
-			if s.try(func(p *Plan) { p.Faults[i].Nth = nth }) {
+			if s.try(func(p *scenarios.Plan) { p.Faults[i].Nth = nth }) {
 				break
 			}
 		}
@@ -273,16 +266,16 @@ func (s *shrinker) simplify() {
 	}
 	for i := range s.best.Ops {
 		if s.best.Ops[i].Cancel {
-			s.try(func(p *Plan) { p.Ops[i].Cancel = false })
+			s.try(func(p *scenarios.Plan) { p.Ops[i].Cancel = false })
 		}
 		if s.best.Ops[i].Finish > 0 {
-			s.try(func(p *Plan) { p.Ops[i].Finish = 0 })
+			s.try(func(p *scenarios.Plan) { p.Ops[i].Finish = 0 })
 		}
 		if len(s.best.Ops[i].Inject) > 0 {
-			s.try(func(p *Plan) { p.Ops[i].Inject = nil })
+			s.try(func(p *scenarios.Plan) { p.Ops[i].Inject = nil })
 		}
 		if s.best.Ops[i].Again {
-			s.try(func(p *Plan) { p.Ops[i].Again = false })
+			s.try(func(p *scenarios.Plan) { p.Ops[i].Again = false })
 		}
 	}
 }
@@ -294,14 +287,14 @@ func (s *shrinker) duration() {
 		d = d.Truncate(time.Millisecond)
 		shorter = append(shorter, clock.Span(d))
 	}
-	s.descend(len(shorter), func(p *Plan, i int) { p.Duration = shorter[i] })
+	s.descend(len(shorter), func(p *scenarios.Plan, i int) { p.Duration = shorter[i] })
 }
 
 // noise takes away where the plan branches: what came before then goes on. It comes last
 // because it moves every latency behind the branch, so it succeeds rarely, and more often
 // when little is left.
 func (s *shrinker) noise() {
-	s.minimise(func() int { return len(s.best.Noise) - 1 }, func(p *Plan, from, to int) {
+	s.minimise(func() int { return len(s.best.Noise) - 1 }, func(p *scenarios.Plan, from, to int) {
 		p.Noise = slices.Delete(p.Noise, from+1, to+1)
 	})
 }

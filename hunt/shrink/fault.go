@@ -1,8 +1,9 @@
-package scenarios
+package shrink
 
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -41,7 +42,7 @@ func (s *shrinker) weaken(i int) {
 		w := weakeningOf(c, simpler[next])
 		tried[w] = true
 		steps := repeatedly(c, w, s.best.Servers)
-		s.descend(len(steps), func(p *Plan, n int) { p.Faults[i] = steps[n] })
+		s.descend(len(steps), func(p *scenarios.Plan, n int) { p.Faults[i] = steps[n] })
 	}
 }
 
