@@ -10,10 +10,10 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/hunt/internal/effort"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 )
 
 // Found is a finding on its way from a run to a report. Every command and zootest take it through the same stages:
@@ -49,7 +49,7 @@ type Found struct {
 	OnlyWithFaults []uint64 // see reports.Finding
 
 	of    trial.Profile // see profile
-	clues *clues.Run    // of the run that showed it; may be nil
+	clues *shrink.Clues // of the run that showed it; may be nil
 
 	// Test names the test of a framework, for the title of the report.
 	Test string

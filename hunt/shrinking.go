@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -28,7 +27,7 @@ type shrinking struct {
 	err         error                          // the first of the runner; it ends the search
 	passed      map[string]bool                // the compact plans without faults that do not show the finding; later passes ask for them again
 
-	keep      clues.Premises
+	keep      shrink.Premises
 	liveness  bool // the finding is that something never happens
 	ofClients bool // only clients are real processes
 	leastRuns int  // are made however costly they are, once a premise has required a second search
@@ -103,7 +102,7 @@ func (s *shrinking) isSmallEnough(p *scenarios.Plan) bool {
 
 // cluesWithRequests lets the guesses learn from their own runs. That holds up the candidates that run ahead, so it is only for
 // programs that use ZooKeeper.
-func (s *shrinking) cluesWithRequests() *clues.Run {
+func (s *shrinking) cluesWithRequests() *shrink.Clues {
 	if s.clues == nil || len(s.clues.Writes)+len(s.clues.Reads)+len(s.clues.Mishaps) == 0 {
 		return s.clues
 	}

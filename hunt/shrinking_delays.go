@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -48,7 +48,7 @@ func (s *shrinking) nameDelays(p *scenarios.Plan) *scenarios.Plan {
 }
 
 // cluesOf runs a plan that no hunt has just run.
-func (s *shrinking) cluesOf(p *scenarios.Plan) *clues.Run {
+func (s *shrinking) cluesOf(p *scenarios.Plan) *shrink.Clues {
 	if !s.affordable() {
 		return nil
 	}
@@ -58,11 +58,11 @@ func (s *shrinking) cluesOf(p *scenarios.Plan) *clues.Run {
 	if err != nil {
 		return nil
 	}
-	return clues.Read(p.Faults, out.History, out)
+	return shrink.ReadClues(p.Faults, out.History, out)
 }
 
 // delaysBefore returns those that began no later than the last evidence of a finding.
-func delaysBefore(run *clues.Run, signature string) (all []fault.Clause) {
+func delaysBefore(run *shrink.Clues, signature string) (all []fault.Clause) {
 	evidence := run.Evidence[signature]
 	for _, d := range run.Delays {
 		if len(evidence) == 0 || d.Begin <= evidence[len(evidence)-1].End {

@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 )
 
 // A user's program may rely on the test's duration, its other clients and its operations. Some such premises are known before shrinking.
@@ -20,7 +19,7 @@ import (
 // then shrinking has caused that failure, and no fix would end it.
 
 // knownPremises looks at the original run. It also says whether the finding is one of liveness.
-func (s *shrinking) knownPremises() (keep clues.Premises, liveness bool) {
+func (s *shrinking) knownPremises() (keep shrink.Premises, liveness bool) {
 	scenario := s.found.Scenario
 	if s.Runs == 0 {
 		return keep, false
@@ -60,12 +59,12 @@ func (s *shrinking) keepPremises(p *scenarios.Plan, fails func(*scenarios.Plan) 
 // retries is how many candidates a second search gets, whatever is left of the budget.
 const retries = 30
 
-func (s *shrinking) restored(p *scenarios.Plan, keep clues.Premises) *scenarios.Plan {
+func (s *shrinking) restored(p *scenarios.Plan, keep shrink.Premises) *scenarios.Plan {
 	return shrink.LimitsOf(s.found.Scenario, s.found.Original, keep).Restored(p)
 }
 
 // neededPremises makes the control runs of the best plan.
-func (s *shrinking) neededPremises(p *scenarios.Plan) clues.Premises {
+func (s *shrinking) neededPremises(p *scenarios.Plan) shrink.Premises {
 	longer, whole := s.keep, s.keep
 	longer.Duration, whole.Duration, whole.Clients = true, true, true
 	withOps := whole
@@ -78,7 +77,7 @@ func (s *shrinking) neededPremises(p *scenarios.Plan) clues.Premises {
 		out = s.withoutFaults(p)
 	}
 	doubted := s.mayNeedPremises(out)
-	showsThem := func(keep clues.Premises) bool {
+	showsThem := func(keep shrink.Premises) bool {
 		q := s.restored(p, keep)
 		return bytes.Equal(q.JSON(), p.JSON()) || showsAll(s.withoutFaults(q), doubted)
 	}

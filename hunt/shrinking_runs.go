@@ -51,7 +51,7 @@ func (s *shrinking) begin(c *scenarios.Plan, running *sync.WaitGroup) {
 	}
 }
 
-// timetableOf implements clues.Run.Requests.
+// timetableOf implements shrink.Clues.Requests.
 func (s *shrinking) timetableOf(plan []byte) caveats.Timetable {
 	return s.runner.Recall(trial.Trial{Purpose: trial.Shrink, Of: s.found.of, Source: trial.Source{Plan: plan}, Keep: trial.Timetable}).Timetable
 }

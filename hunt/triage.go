@@ -12,11 +12,11 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/internal/effort"
 	"github.com/zoobreak/zoobreak/hunt/internal/lab"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 )
 
 // Triager takes a failing plan to a finding that can be reported: it shrinks the plan, replays the result, and collects
@@ -36,7 +36,7 @@ type Triager struct {
 	first  *outcome.Outcome // likewise, but of any plan; a replay need not agree with it
 	keeps  []string         // the signatures that a shrunk plan must show too
 	unlike []traits         // the variants from which its failure must differ
-	clues  *clues.Run       // of the plan that is triaged; may be nil
+	clues  *shrink.Clues    // of the plan that is triaged; may be nil
 	budget *effort.Budget   // if set, it limits shrinking too, which then leaves out the costly passes
 
 	onApache bool // the clients are those of Apache's servers

@@ -1,8 +1,8 @@
 // Package scenarios describes and runs simulations. A Scenario names a Service, its clients and the possible faults.
-// It draws a Plan from a seed, Run turns a plan into an outcome, and Shrink makes a failing plan small. The files are
-// named for these four. Those named zookeeper*.go have the built-in service and the released constructors of its scenarios.
+// It draws a Plan from a seed, and Run turns a plan into an outcome. The files are named for these three. Those named
+// zookeeper*.go have the built-in service.
 //
-// Owns: Scenario, Service and Role; Plan and its JSON form; drawing and shrinking a plan; which checkers judge it.
+// Owns: Scenario, Service and Role; Plan and its JSON form; drawing a plan; which checkers judge it.
 //
 // Does not own: the phases of a run (internal/runner), faults that belong together (internal/patterns), the built-in server
 // (node), the checks (checkers), or worker processes and files (hunt/worker, hunt).

@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
@@ -80,7 +79,7 @@ var movableKinds = []fault.Kind{fault.Reset, fault.Expire, fault.Cut, fault.Hold
 
 // elsewhere tries a fault that the failure needs alone, at other clients and moments. The other faults may only have given its
 // client a role, or work to do.
-func (g *guesser) elsewhere(needed clues.Fault) bool {
+func (g *guesser) elsewhere(needed Fault) bool {
 	c := g.clauses(needed)[0]
 	if !patterns.IsDrawn(c) || !hitsClient(c) || !slices.Contains(movableKinds, c.Kind) || len(g.calm.requests) == 0 {
 		return false

@@ -10,21 +10,20 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
 
 // stallOfThreeResets returns a plan and its clues. Without faults, its program writes only in its first three seconds.
-func stallOfThreeResets(s *scenarios.Scenario) (*scenarios.Plan, *clues.Run) {
+func stallOfThreeResets(s *scenarios.Scenario) (*scenarios.Plan, *shrink.Clues) {
 	const sec = clock.Span(time.Second)
 	p := s.Draw(1)
 	p.Faults, p.Ops, p.Duration = nil, nil, 10*sec
-	run := &clues.Run{Evidence: map[string][]clues.Event{"stall": {{Begin: 9 * sec, End: 9 * sec}}}}
+	run := &shrink.Clues{Evidence: map[string][]shrink.Event{"stall": {{Begin: 9 * sec, End: 9 * sec}}}}
 	for i := range 3 {
 		at := clock.Span(i+5) * sec
 		p.Faults = append(p.Faults, fault.Clause{Kind: fault.Reset, Who: fault.Client(1), At: at, Pattern: "basic"})
-		run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: at, End: at})
+		run.Faults = append(run.Faults, shrink.Fault{Index: i, Begin: at, End: at})
 	}
 	run.Requests = func([]byte) caveats.Timetable {
 		return caveats.Timetable{{Class: "create:/jobs/*", Writes: true, Times: []clock.Span{sec, 3 * sec}}}
@@ -61,6 +60,6 @@ func TestBriefShrinkingEndsIfAllClientsMustStay(t *testing.T) {
 	s := scenarios.Servers()
 	p, _ := stallOfThreeResets(s)
 	needsAll := func(q *scenarios.Plan) bool { return len(q.Faults) == 3 }
-	_, runs := shrink.LimitsOf(s, p, clues.Premises{Clients: true}).ShrinkBriefly(p, needsAll, 100)
+	_, runs := shrink.LimitsOf(s, p, shrink.Premises{Clients: true}).ShrinkBriefly(p, needsAll, 100)
 	require.Less(t, runs, 20)
 }

@@ -5,12 +5,11 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // Guess returns the smallest failing plan of those that the clues of its run suggest, and the runs that it took.
-func (l *Limits) Guess(p *scenarios.Plan, run *clues.Run, signature string, fails func(*scenarios.Plan) bool, budget int) (*scenarios.Plan, int) {
+func (l *Limits) Guess(p *scenarios.Plan, run *Clues, signature string, fails func(*scenarios.Plan) bool, budget int) (*scenarios.Plan, int) {
 	s := &shrinker{best: p, fails: fails, left: budget, limits: l}
 	s.guess(run, signature)
 	return s.best, budget - s.left

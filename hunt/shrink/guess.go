@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -26,16 +25,16 @@ const (
 // guesser tries the small plans that the failing run itself suggests. Each is as short as it can be, so a wrong guess is cheap.
 type guesser struct {
 	*shrinker
-	run      *clues.Run
+	run      *Clues
 	calm     calmRun
 	planned  []fault.Clause // of the original plan
-	fired    []clues.Fault  // those that may still matter, in the order of time
-	evidence []clues.Event
+	fired    []Fault        // those that may still matter, in the order of time
+	evidence []Event
 	longest  clock.Span // the duration of the original plan
 }
 
 // guess shortens the plan, and then tries it with no fault, with one, with a simpler one, with one effect of its faults, and with its first few.
-func (s *shrinker) guess(run *clues.Run, signature string) {
+func (s *shrinker) guess(run *Clues, signature string) {
 	if run == nil {
 		return
 	}
@@ -72,7 +71,7 @@ func (g *guesser) bisect() {
 	if g.successes == before {
 		g.keep(g.fired, g.best.Duration)
 	}
-	if g.runsInFull() && len(g.best.Faults) > 1 && !g.oneEarlyFault(clues.Suspects(g.fired[:n], g.evidence)) {
+	if g.runsInFull() && len(g.best.Faults) > 1 && !g.oneEarlyFault(Suspects(g.fired[:n], g.evidence)) {
 		g.simplerFault(g.run)
 	}
 }
@@ -105,7 +104,7 @@ func (g *guesser) granted(duration clock.Span) clock.Span {
 }
 
 // keep tries the plan with only these faults, and with an end no later than the given one.
-func (g *guesser) keep(faults []clues.Fault, end clock.Span) bool {
+func (g *guesser) keep(faults []Fault, end clock.Span) bool {
 	return g.try(func(p *scenarios.Plan) {
 		p.Faults = g.clauses(faults...)
 		endBy(p, end)
@@ -113,9 +112,9 @@ func (g *guesser) keep(faults []clues.Fault, end clock.Span) bool {
 }
 
 // clauses returns faults in the order of the plan, each with the name of its class of requests.
-func (g *guesser) clauses(faults ...clues.Fault) []fault.Clause {
+func (g *guesser) clauses(faults ...Fault) []fault.Clause {
 	faults = slices.Clone(faults)
-	slices.SortFunc(faults, func(a, b clues.Fault) int { return cmp.Compare(a.Index, b.Index) })
+	slices.SortFunc(faults, func(a, b Fault) int { return cmp.Compare(a.Index, b.Index) })
 	all := make([]fault.Clause, len(faults))
 	for i, f := range faults {
 		all[i] = g.planned[f.Index]
@@ -141,7 +140,7 @@ func (g *guesser) endAtViolation() {
 		return
 	}
 	last := g.evidence[len(g.evidence)-1].End
-	earlier := slices.DeleteFunc(slices.Clone(g.fired), func(f clues.Fault) bool { return f.Begin > last })
+	earlier := slices.DeleteFunc(slices.Clone(g.fired), func(f Fault) bool { return f.Begin > last })
 	worthwhile := g.best.Duration * 3 / 4
 	if last+aftermath < worthwhile && (g.granted(last+aftermath) >= worthwhile && len(g.best.Ops) == 0 || g.keep(earlier, last+aftermath)) {
 		g.fired = earlier
@@ -154,14 +153,14 @@ func (g *guesser) endOutage() {
 		return
 	}
 	usual := clock.Span(g.limits.terms.Duration)
-	earlier := slices.DeleteFunc(slices.Clone(g.fired), func(f clues.Fault) bool { return f.Begin >= usual })
+	earlier := slices.DeleteFunc(slices.Clone(g.fired), func(f Fault) bool { return f.Begin >= usual })
 	if g.best.Duration > 3*usual && g.keep(earlier, usual) {
 		g.fired = earlier
 	}
 }
 
 // endAfter returns an end that leaves time for the faults, and for the first evidence unless that follows the plan's end anyway.
-func (g *guesser) endAfter(faults []clues.Fault) (end clock.Span) {
+func (g *guesser) endAfter(faults []Fault) (end clock.Span) {
 	if len(g.evidence) > 0 && g.evidence[0].End < g.best.Duration {
 		end = g.evidence[0].End
 	}
@@ -171,7 +170,7 @@ func (g *guesser) endAfter(faults []clues.Fault) (end clock.Span) {
 	return end + aftermath
 }
 
-func (g *guesser) only(faults ...clues.Fault) bool { return g.keep(faults, g.endAfter(faults)) }
+func (g *guesser) only(faults ...Fault) bool { return g.keep(faults, g.endAfter(faults)) }
 
 // noFault reports whether the plan fails without faults. Otherwise that run shows what to aim at.
 func (g *guesser) noFault() bool {
@@ -186,9 +185,9 @@ func (g *guesser) noFault() bool {
 }
 
 // endAfterOne ends the plan a session timeout into the fault, by when most faults have had their effect.
-func (g *guesser) endAfterOne(f clues.Fault) clock.Span {
+func (g *guesser) endAfterOne(f Fault) clock.Span {
 	f.End = min(f.End, f.Begin+g.best.Session)
-	return g.endAfter([]clues.Fault{f})
+	return g.endAfter([]Fault{f})
 }
 
 // allAtOnce tries the likeliest fault together with the cited operations and the usual settings. A run that fails waits
@@ -197,7 +196,7 @@ func (g *guesser) allAtOnce() bool {
 	if len(g.fired) == 0 || !slices.Contains(citedOps(g.best, g.evidence, fewOps), true) {
 		return false
 	}
-	likeliest := clues.Suspects(g.fired, g.evidence)[0]
+	likeliest := Suspects(g.fired, g.evidence)[0]
 	return g.try(func(p *scenarios.Plan) {
 		p.Faults = g.clauses(likeliest)
 		endBy(p, g.endAfterOne(likeliest))
@@ -207,13 +206,13 @@ func (g *guesser) allAtOnce() bool {
 }
 
 func (g *guesser) oneFault() bool {
-	likely := clues.Suspects(g.fired, g.evidence)
-	alone := func(f clues.Fault) bool {
+	likely := Suspects(g.fired, g.evidence)
+	alone := func(f Fault) bool {
 		faults, end := g.clauses(f), g.endAfterOne(f)
 		return !g.calm.rulesOut(faults[0], g.granted(end)) && g.keepPlain(faults, end)
 	}
 	// A quiet end is what keeps a lost wake-up from being repaired, however far from the evidence it is.
-	if slices.ContainsFunc(likely, func(f clues.Fault) bool { return g.planned[f.Index].Kind == fault.QuietEnd && alone(f) }) {
+	if slices.ContainsFunc(likely, func(f Fault) bool { return g.planned[f.Index].Kind == fault.QuietEnd && alone(f) }) {
 		return true
 	}
 	longFirst := len(likely) > 0 && !g.fitsShortest(likely[0])
@@ -224,19 +223,19 @@ func (g *guesser) oneFault() bool {
 }
 
 // oneEarlyFault tries faults alone in the shortest plan. Programs that loop reach each trigger in their first turns.
-func (g *guesser) oneEarlyFault(likely []clues.Fault) bool {
+func (g *guesser) oneEarlyFault(likely []Fault) bool {
 	if !isCheapIfShort(g.best) {
 		return false
 	}
-	brief := slices.DeleteFunc(slices.Clone(likely), func(f clues.Fault) bool { return !g.fitsShortest(f) })
-	return slices.ContainsFunc(brief[:min(earlySuspects, len(brief))], func(f clues.Fault) bool {
+	brief := slices.DeleteFunc(slices.Clone(likely), func(f Fault) bool { return !g.fitsShortest(f) })
+	return slices.ContainsFunc(brief[:min(earlySuspects, len(brief))], func(f Fault) bool {
 		c := g.clauses(f)[0]
 		c.At, c.Nth = 0, 1
 		return g.alone(c, nil, shortestDuration)
 	})
 }
 
-func (g *guesser) fitsShortest(f clues.Fault) bool {
+func (g *guesser) fitsShortest(f Fault) bool {
 	return g.planned[f.Index].Waits() && f.End-f.Begin <= shortestDuration
 }
 
@@ -268,7 +267,7 @@ func (g *guesser) fewerOps() {
 }
 
 // citedOps marks the last so many operations that each cited client began before its evidence.
-func citedOps(p *scenarios.Plan, evidence []clues.Event, depth int) []bool {
+func citedOps(p *scenarios.Plan, evidence []Event, depth int) []bool {
 	cited := make([]bool, len(p.Ops))
 	for _, e := range evidence {
 		left := depth

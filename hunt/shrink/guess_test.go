@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -20,11 +19,11 @@ func TestGuessesFindTheFaultsOfAFailureInFewShortRuns(t *testing.T) {
 	s := scenarios.Servers()
 	p := s.Draw(1)
 	p.Faults, p.Ops, p.Duration = nil, nil, 30*sec
-	run := &clues.Run{Evidence: map[string][]clues.Event{"lost": {{Begin: 12 * sec, End: 12 * sec}}}}
+	run := &shrink.Clues{Evidence: map[string][]shrink.Event{"lost": {{Begin: 12 * sec, End: 12 * sec}}}}
 	for i := range 20 {
 		at := clock.Span(i) * sec
 		p.Faults = append(p.Faults, fault.Clause{Kind: fault.Reset, Who: fault.Client(1), At: at})
-		run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: at, End: at})
+		run.Faults = append(run.Faults, shrink.Fault{Index: i, Begin: at, End: at})
 	}
 	for name, c := range map[string]struct{ from, to, runs int }{
 		"no fault":             {0, 0, 2},
@@ -82,11 +81,11 @@ func TestGuessesReplaceManyFaultsByASimplerOne(t *testing.T) {
 	} {
 		p := s.Draw(1)
 		p.Faults, p.Ops, p.Duration, p.Session = nil, nil, 30*sec, 4*sec
-		run := &clues.Run{Writes: []string{"create:/lock/*"}}
+		run := &shrink.Clues{Writes: []string{"create:/lock/*"}}
 		for i := range 4 {
 			c.like.Who, c.like.At = fault.Client(1), clock.Span(i+5)*sec
 			p.Faults = append(p.Faults, c.like)
-			run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: c.like.At, End: c.like.At + c.like.For})
+			run.Faults = append(run.Faults, shrink.Fault{Index: i, Begin: c.like.At, End: c.like.At + c.like.For})
 		}
 		fails := func(q *scenarios.Plan) bool { return len(q.Faults) == 4 || slices.ContainsFunc(q.Faults, c.simple) }
 		small, _ := unlimited.Guess(p, run, "lost", fails, 100)
@@ -106,9 +105,9 @@ func TestOneGuessRemovesFaultsAndOperationsTogether(t *testing.T) {
 	lost := p.Ops[0]
 	loss := fault.Clause{Kind: fault.Reset, Who: fault.Client(lost.Client), At: lost.At + sec}
 	p.Faults = []fault.Clause{loss, {Kind: fault.Reset, Who: fault.Client(1), At: loss.At + sec}}
-	run := &clues.Run{
-		Faults:   []clues.Fault{{Index: 0, Begin: loss.At, End: loss.At}, {Index: 1, Begin: loss.At + sec, End: loss.At + sec}},
-		Evidence: map[string][]clues.Event{"lost": {{Client: lost.Client, Begin: lost.At, End: lost.At}, {Begin: p.Duration, End: p.Duration}}},
+	run := &shrink.Clues{
+		Faults:   []shrink.Fault{{Index: 0, Begin: loss.At, End: loss.At}, {Index: 1, Begin: loss.At + sec, End: loss.At + sec}},
+		Evidence: map[string][]shrink.Event{"lost": {{Client: lost.Client, Begin: lost.At, End: lost.At}, {Begin: p.Duration, End: p.Duration}}},
 	}
 	failures := 0
 	small, _ := unlimited.Guess(p, run, "lost", func(q *scenarios.Plan) bool {

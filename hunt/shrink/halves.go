@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -29,7 +28,7 @@ func (g *guesser) reduceCrowded() {
 // byHalves returns a fault that the failure needs, and whether the plan fails with at most two. Otherwise it leaves the fewest
 // first faults with which it fails, without the patterns that it does not need. The guesses that follow still know all faults:
 // an outage that the others make needless may be enough alone, once it is longer.
-func (g *guesser) byHalves() (needed clues.Fault, few bool) {
+func (g *guesser) byHalves() (needed Fault, few bool) {
 	before := g.successes
 	n := g.firstFaults()
 	if g.successes == before { // it needs the last that fired, and the plan still has those that did not
@@ -44,9 +43,9 @@ func (g *guesser) byHalves() (needed clues.Fault, few bool) {
 }
 
 // dropPatterns tries the plan with only the pattern of a fault that it needs, and otherwise without each of the others.
-func (g *guesser) dropPatterns(faults []clues.Fault, needed string) {
-	patternOf := func(f clues.Fault) string { return g.planned[f.Index].Pattern }
-	without := func(unwanted func(clues.Fault) bool) bool {
+func (g *guesser) dropPatterns(faults []Fault, needed string) {
+	patternOf := func(f Fault) string { return g.planned[f.Index].Pattern }
+	without := func(unwanted func(Fault) bool) bool {
 		rest := slices.DeleteFunc(slices.Clone(faults), unwanted)
 		if len(rest) == len(faults) || !g.keep(rest, g.best.Duration) {
 			return false
@@ -54,14 +53,14 @@ func (g *guesser) dropPatterns(faults []clues.Fault, needed string) {
 		faults = rest
 		return true
 	}
-	if without(func(f clues.Fault) bool { return patternOf(f) != needed }) {
+	if without(func(f Fault) bool { return patternOf(f) != needed }) {
 		return
 	}
 	tried := []string{needed}
 	for _, f := range slices.Clone(faults) {
 		if pattern := patternOf(f); !slices.Contains(tried, pattern) {
 			tried = append(tried, pattern)
-			without(func(f clues.Fault) bool { return patternOf(f) == pattern })
+			without(func(f Fault) bool { return patternOf(f) == pattern })
 		}
 	}
 }
@@ -81,7 +80,7 @@ func (g *guesser) cutAfterSetUp() bool {
 
 // plainFaultAt tries the faults of the simple runs in place of one that the failure needs: a lost reply and an expiry at its
 // request, and at its time an expiry and a cut of the first client in the evidence.
-func (g *guesser) plainFaultAt(needed clues.Fault) bool {
+func (g *guesser) plainFaultAt(needed Fault) bool {
 	var plain []fault.Clause
 	at := wholeMillis(needed.Begin)
 	if needed.Request != "" && g.planned[needed.Index].On != fault.OnRacing {
@@ -90,7 +89,7 @@ func (g *guesser) plainFaultAt(needed clues.Fault) bool {
 			plain = append(plain, c)
 		}
 	}
-	if i := slices.IndexFunc(g.evidence, func(e clues.Event) bool { return e.Client > 0 }); i >= 0 {
+	if i := slices.IndexFunc(g.evidence, func(e Event) bool { return e.Client > 0 }); i >= 0 {
 		who, pastSession := fault.Client(g.evidence[i].Client), g.best.Session*3/2+clock.Span(time.Second)
 		plain = append(plain, fault.Clause{Kind: fault.Expire, Who: who, At: at})
 		plain = append(plain, fault.Clause{Kind: fault.Cut, Who: who, At: at, For: pastSession, Scaled: true})

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
@@ -18,16 +18,16 @@ import (
 const tenth = clock.Span(100 * time.Millisecond)
 
 // crowdedPlan returns a costly plan with 48 resets of four patterns, and the clues of a run in which all fired.
-func crowdedPlan() (*scenarios.Scenario, *scenarios.Plan, *clues.Run) {
+func crowdedPlan() (*scenarios.Scenario, *scenarios.Plan, *shrink.Clues) {
 	s := scenarios.Servers()
 	p := s.Draw(1)
 	p.Faults, p.Ops, p.Duration, p.Root = nil, nil, 100*tenth, &resolved.Root{Noise: 1}
 	p.Engine = scenarios.Engine
-	run := &clues.Run{Evidence: map[string][]clues.Event{"lost": {{Begin: 95 * tenth, End: 95 * tenth}}}}
+	run := &shrink.Clues{Evidence: map[string][]shrink.Event{"lost": {{Begin: 95 * tenth, End: 95 * tenth}}}}
 	for i := range 48 {
 		at, pattern := clock.Span(2*i+1)*tenth, []string{"basic", "holds", "lost-replies", "lost-requests"}[i%4]
 		p.Faults = append(p.Faults, fault.Clause{Kind: fault.Reset, Who: fault.Client(1), At: at, Pattern: pattern})
-		run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: at, End: at})
+		run.Faults = append(run.Faults, shrink.Fault{Index: i, Begin: at, End: at})
 	}
 	return s, p, run
 }

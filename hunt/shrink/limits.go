@@ -5,7 +5,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -14,11 +13,11 @@ import (
 type Limits struct {
 	terms    scenarios.Terms
 	original *scenarios.Plan
-	keep     clues.Premises
+	keep     Premises
 }
 
 // LimitsOf returns the limits of the plans that shrinking may make of an original.
-func LimitsOf(s *scenarios.Scenario, original *scenarios.Plan, keep clues.Premises) *Limits {
+func LimitsOf(s *scenarios.Scenario, original *scenarios.Plan, keep Premises) *Limits {
 	return &Limits{terms: scenarios.TermsOf(s, original), original: original, keep: keep}
 }
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
@@ -82,7 +81,7 @@ func (g *guesser) preferRequest() {
 		return
 	}
 	c := g.best.Faults[0]
-	i := slices.IndexFunc(g.fired, func(f clues.Fault) bool { return g.planned[f.Index] == c })
+	i := slices.IndexFunc(g.fired, func(f Fault) bool { return g.planned[f.Index] == c })
 	if i < 0 || !patterns.IsDrawn(c) || hitsClient(c) && c.On != fault.OnCommitted {
 		return
 	}
@@ -97,7 +96,7 @@ func (g *guesser) effects(mishaps []caveats.Mishap) (all []fault.Clause) {
 	if g.best.GuestServers && !g.best.AimsAtZooKeeper { // see lostReplyOfServer
 		mishaps = slices.DeleteFunc(slices.Clone(mishaps), func(m caveats.Mishap) bool { return m.Client < 0 })
 	}
-	for _, m := range clues.LikelyMishaps(mishaps, g.evidence) {
+	for _, m := range LikelyMishaps(mishaps, g.evidence) {
 		c, fires := g.calm.aim(m.Fault)
 		if !fires && c.Kind == fault.Expire && m.Client > 0 {
 			c, fires = fault.Clause{Kind: fault.Expire, Who: fault.Client(m.Client), At: wholeMillis(m.At)}, true

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
@@ -25,10 +25,10 @@ func TestGuessesReplaceFaultsOfServersByWhatTheClientSaw(t *testing.T) {
 	}{"many": {3, "basic", true}, "one": {1, "basic", true}, "scripted": {3, "", false}} {
 		p := s.Draw(1)
 		p.Faults, p.Ops, p.Duration = nil, nil, 10*sec
-		run := &clues.Run{Mishaps: []caveats.Mishap{{At: 2 * sec, Fault: lost}}}
+		run := &shrink.Clues{Mishaps: []caveats.Mishap{{At: 2 * sec, Fault: lost}}}
 		for i := range c.faults {
 			p.Faults = append(p.Faults, fault.Clause{Kind: fault.Kill, Who: fault.Server(i + 1), At: 2 * sec, For: sec, Pattern: c.pattern})
-			run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: 2 * sec, End: 3 * sec})
+			run.Faults = append(run.Faults, shrink.Fault{Index: i, Begin: 2 * sec, End: 3 * sec})
 		}
 		losesReply := func(q *scenarios.Plan) bool { return len(q.Faults) == 1 && q.Faults[0].Request == lost.Request }
 		small, _ := unlimited.Guess(p, run, "lost", func(q *scenarios.Plan) bool { return slices.Equal(q.Faults, p.Faults) || losesReply(q) }, 100)

@@ -5,7 +5,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -22,7 +21,7 @@ const (
 )
 
 // simplerFault reports whether the plan fails with one such fault in place of its own.
-func (g *guesser) simplerFault(run *clues.Run) bool {
+func (g *guesser) simplerFault(run *Clues) bool {
 	active := activeClients(g.best)
 	if !isCheapIfShort(g.best) || len(active) == 0 || len(active) == 1 && len(g.best.Faults) == 1 || len(g.best.Faults) == 0 {
 		return false
@@ -34,7 +33,7 @@ func (g *guesser) simplerFault(run *clues.Run) bool {
 	if len(g.best.Faults) == 1 || len(g.fired) == 0 {
 		return false
 	}
-	critical := wholeMillis(clues.Suspects(g.fired, g.evidence)[0].Begin)
+	critical := wholeMillis(Suspects(g.fired, g.evidence)[0].Begin)
 	return g.oneLostSession(sole, rivals, critical) || g.oneLostSession(sole, nil, settledIn)
 }
 
@@ -62,7 +61,7 @@ func (g *guesser) alone(c fault.Clause, idle []int, duration clock.Span) bool {
 
 // oneLoss loses one reply or one request of each class. For a read, the two are the same. The first request of a class may be
 // its only one, and the second meets a recipe that is under way.
-func (g *guesser) oneLoss(run *clues.Run, idle []int) bool {
+func (g *guesser) oneLoss(run *Clues, idle []int) bool {
 	like, allowed := g.longestOnClient(fault.Reset)
 	lose := func(event string, classes []string, nth int) bool {
 		return slices.ContainsFunc(classes[:min(len(classes), lossyClasses)], func(class string) bool {

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
@@ -27,18 +26,18 @@ func atWrite(kind fault.Kind, event, class string) fault.Clause {
 
 // lastWrite returns the last evidence that is a client's write, and whether the rule broke there. In a stall, the work may have
 // ended with that write.
-func (g *guesser) lastWrite() (_ clues.Event, breaksRule bool) {
+func (g *guesser) lastWrite() (_ Event, breaksRule bool) {
 	for _, e := range slices.Backward(g.evidence) {
 		if len(e.Writes) > 0 {
 			return e, e.End+aftermath >= g.evidence[len(g.evidence)-1].End
 		}
 	}
-	return clues.Event{}, false
+	return Event{}, false
 }
 
 // writeInDoubt reports whether the plan fails if a client gets no answer to a write like that of an event. It may then give up,
 // or repeat the write in the same session or in a new one.
-func (g *guesser) writeInDoubt(e clues.Event) bool {
+func (g *guesser) writeInDoubt(e Event) bool {
 	var faults []fault.Clause
 	for _, class := range e.Writes {
 		faults = append(faults, atWrite(fault.Reset, fault.OnReplying, class), atWrite(fault.Expire, fault.OnRequest, class))

@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
@@ -18,7 +17,7 @@ import (
 const sweptClass = "create:/jobs/*"
 
 // guessedFaults returns each fault at a request that the guesses try alone, for a program that writes twice a second for three seconds.
-func guessedFaults(s *scenarios.Scenario, change func(*clues.Run)) (tried []string) {
+func guessedFaults(s *scenarios.Scenario, change func(*shrink.Clues)) (tried []string) {
 	p, run := stallOfThreeResets(s)
 	var times []clock.Span
 	for at := time.Duration(0); at < 3*time.Second; at += time.Second / 2 {
@@ -28,7 +27,7 @@ func guessedFaults(s *scenarios.Scenario, change func(*clues.Run)) (tried []stri
 		return caveats.Timetable{{Class: sweptClass, Writes: true, Times: times}, {Class: "getData:/jobs/*", Times: times}}
 	}
 	change(run)
-	shrink.LimitsOf(s, p, clues.Premises{Clients: true}).Guess(p, run, "stall", func(q *scenarios.Plan) bool {
+	shrink.LimitsOf(s, p, shrink.Premises{Clients: true}).Guess(p, run, "stall", func(q *scenarios.Plan) bool {
 		if len(q.Faults) == 1 && q.Faults[0].Request != "" {
 			tried = append(tried, q.Faults[0].String())
 		}
@@ -37,7 +36,7 @@ func guessedFaults(s *scenarios.Scenario, change func(*clues.Run)) (tried []stri
 	return tried
 }
 
-func citeWrite(run *clues.Run) { run.Evidence["stall"][0].Writes = []string{sweptClass} }
+func citeWrite(run *shrink.Clues) { run.Evidence["stall"][0].Writes = []string{sweptClass} }
 
 func TestGuessesLeaveTheCitedWriteInDoubtLateInTheLoad(t *testing.T) {
 	require.Equal(t, []string{
@@ -47,8 +46,8 @@ func TestGuessesLeaveTheCitedWriteInDoubtLateInTheLoad(t *testing.T) {
 }
 
 func TestGuessesExpireSessionsAfterWritesIfTheRunLostOne(t *testing.T) {
-	require.Empty(t, guessedFaults(scenarios.Servers(), func(*clues.Run) {}))
-	tried := guessedFaults(scenarios.Servers(), func(run *clues.Run) {
+	require.Empty(t, guessedFaults(scenarios.Servers(), func(*shrink.Clues) {}))
+	tried := guessedFaults(scenarios.Servers(), func(run *shrink.Clues) {
 		run.Mishaps = []caveats.Mishap{{Client: 1, Fault: fault.Clause{Kind: fault.Expire, Who: fault.Client(1)}}}
 	})
 	require.Equal(t, []string{"at 2s on reply [create:/jobs/*] 1 expire it", "at 2s on reply [create:/jobs/*] 2 expire it"}, tried)

@@ -9,7 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/codecov"
 	"github.com/zoobreak/zoobreak/hunt/coverage"
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
@@ -58,7 +58,7 @@ type Answer struct {
 	Between codecov.Hits `json:"between,omitempty"`
 
 	// Clues guide the shrinking of a hunt's failing run of guests.
-	Clues *clues.Run `json:"clues,omitempty"`
+	Clues *shrink.Clues `json:"clues,omitempty"`
 	// SecondPlan is the plan of the further run that some seeds have for races or a long outage.
 	SecondPlan json.RawMessage `json:"second_plan,omitempty"`
 	// PropertyPlans are those of the further runs that some seeds have, if the test has conditions or deadlines. The answer

@@ -13,9 +13,9 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/codecov"
 	"github.com/zoobreak/zoobreak/hunt/coverage"
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
+	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
 )
@@ -113,7 +113,7 @@ func (r *servedRun) answer(out *outcome.Outcome) answer {
 		r.addEvidence(&a)
 	}
 	if (q.Sample || q.Planned.Clues) && r.scenario.HasGuests() {
-		a.Clues = clues.Read(r.plan.Faults, cmp.Or(r.evidence, out.History), out)
+		a.Clues = shrink.ReadClues(r.plan.Faults, cmp.Or(r.evidence, out.History), out)
 	}
 	if a.Clues != nil {
 		a.Clues.Mishaps = r.observed.Mishaps

@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
@@ -32,17 +31,17 @@ func TestGuessesAimAtTheReplyThatAServerLostByChance(t *testing.T) {
 		p := s.Draw(4)
 		p.Faults = nil
 		lost := fault.Clause{Kind: fault.Reset, Who: fault.It(), On: fault.OnReplying, Request: "setData:/state", Nth: 1}
-		run := &clues.Run{Mishaps: []caveats.Mishap{{At: 4 * sec, Client: -4, Fault: lost}}}
+		run := &shrink.Clues{Mishaps: []caveats.Mishap{{At: 4 * sec, Client: -4, Fault: lost}}}
 		run.Requests = func([]byte) caveats.Timetable {
 			return caveats.Timetable{{Class: lost.Request, Times: []clock.Span{5 * sec, 6 * sec}}}
 		}
 		for i, server := range []int{4, 5, 6, 1} {
 			at := clock.Span(i+1) * sec
 			p.Faults = append(p.Faults, fault.Clause{Kind: fault.Kill, Who: fault.Server(server), At: at, For: sec, Pattern: "rolling-restart"})
-			run.Faults = append(run.Faults, clues.Fault{Index: i, Begin: at, End: at + sec, Servers: []int{server}})
+			run.Faults = append(run.Faults, shrink.Fault{Index: i, Begin: at, End: at + sec, Servers: []int{server}})
 		}
 		stalls := func(q *scenarios.Plan) bool { return q.AimsAtZooKeeper && fmt.Sprint(q.Faults) == wanted }
-		small, _ := shrink.LimitsOf(s, p, clues.Premises{}).Guess(p, run, "stall", stalls, 10)
+		small, _ := shrink.LimitsOf(s, p, shrink.Premises{}).Guess(p, run, "stall", stalls, 10)
 		require.Equal(t, allowed, stalls(small), faults)
 	}
 }

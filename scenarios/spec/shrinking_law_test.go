@@ -11,7 +11,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/clues"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
@@ -39,7 +38,7 @@ faults: {kinds: [slowlink, kill, pause], spare: [store]}
 				return len(c.Faults) >= min(2, len(p.Faults)) && r.IntN(3) == 0
 			}
 		}
-		shrink.LimitsOf(s, p, clues.Premises{}).Shrink(p, counting(&withLimits), 300, false)
+		shrink.LimitsOf(s, p, shrink.Premises{}).Shrink(p, counting(&withLimits), 300, false)
 		shrink.Plan(p, counting(&without), 300)
 	}
 	require.Zero(t, withLimits)

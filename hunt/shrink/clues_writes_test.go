@@ -1,4 +1,4 @@
-package clues
+package shrink
 
 import (
 	"testing"
@@ -20,7 +20,7 @@ func TestACitedChangeHasTheClassOfItsOwnRequest(t *testing.T) {
 			{Seq: 4, At: 13 * ms, Kind: history.Applied, Zxid: 9, Session: 7, Xid: 3},
 		},
 	}
-	run := Read(nil, log, &outcome.Outcome{Checks: []outcome.Check{{Findings: []outcome.Finding{{Signature: "twice", Evidence: []uint64{3}}}}}})
+	run := ReadClues(nil, log, &outcome.Outcome{Checks: []outcome.Check{{Findings: []outcome.Finding{{Signature: "twice", Evidence: []uint64{3}}}}}})
 	run.NameWrites(caveats.Timetable{
 		{Class: "exists:/a", Times: []clock.Span{10 * ms}},
 		{Class: "create:/a", Writes: true, Times: []clock.Span{10 * ms}},

@@ -1,4 +1,4 @@
-package clues
+package shrink
 
 import "github.com/zoobreak/zoobreak/sim/fault/caveats"
 

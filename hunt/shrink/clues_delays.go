@@ -1,4 +1,4 @@
-package clues
+package shrink
 
 import (
 	"cmp"
@@ -26,7 +26,7 @@ func (r reader) delays(planned []fault.Clause) (all []Delay) {
 }
 
 // For returns the clues for a plan that has some of the planned faults, and some of their delays by name.
-func (r Run) For(planned, kept []fault.Clause) *Run {
+func (r Clues) For(planned, kept []fault.Clause) *Clues {
 	fired := r.Faults
 	r.Faults = nil
 	for _, f := range fired {

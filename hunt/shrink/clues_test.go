@@ -1,4 +1,4 @@
-package clues
+package shrink
 
 import (
 	"testing"
@@ -19,10 +19,10 @@ func TestCluesHaveTheTimesOfThePlan(t *testing.T) {
 		Ops:   []history.Op{{Call: 2, Client: 3, CallAt: 141, ReturnAt: 150}, {Call: 3}},
 	}
 	out := &outcome.Outcome{Start: outcome.Start{ReadyNS: 100}, Faults: []outcome.FaultCount{{Fired: 1, Request: "multi"}, {}, {Fired: 1}}}
-	require.Nil(t, Read(planned, log, out), "it passes")
+	require.Nil(t, ReadClues(planned, log, out), "it passes")
 
 	out.Checks = []outcome.Check{{Findings: []outcome.Finding{{Signature: "lost", Evidence: []uint64{2}}}}}
-	run := Read(planned, log, out)
+	run := ReadClues(planned, log, out)
 	kill, cut := Fault{Index: 2, Begin: 10, End: 11}, Fault{Index: 0, Begin: 40, End: 48, Request: "multi"}
 	require.Equal(t, []Fault{kill, cut}, run.Faults)
 	require.Equal(t, []Event{{Client: 3, Begin: 41, End: 50}}, run.Evidence["lost"])

@@ -1,4 +1,4 @@
-package clues
+package shrink
 
 import (
 	"maps"
@@ -28,8 +28,8 @@ func (r reader) sentAt(change *history.Fact) clock.Span {
 	return 0
 }
 
-// NameWrites sets Event.Writes in the result of Read, from the timetable of the same run.
-func (r *Run) NameWrites(requests caveats.Timetable) {
+// NameWrites sets Event.Writes in the result of ReadClues, from the timetable of the same run.
+func (r *Clues) NameWrites(requests caveats.Timetable) {
 	for _, signature := range slices.Sorted(maps.Keys(r.Evidence)) {
 		for i := range r.Evidence[signature] {
 			e := &r.Evidence[signature][i]

@@ -1,4 +1,4 @@
-package clues
+package shrink
 
 import (
 	"cmp"
@@ -12,8 +12,8 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
 
-// Run has the clues of one run. Its times count as those of the plan do.
-type Run struct {
+// Clues has the clues of one run. Its times count as those of the plan do.
+type Clues struct {
 	Faults   []Fault            `json:"faults"`   // that fired, in the order in which they began
 	Evidence map[string][]Event `json:"evidence"` // by the signature of the finding, in the order of time
 	Mishaps  []caveats.Mishap   `json:"mishaps,omitempty"`
@@ -48,15 +48,15 @@ type Event struct {
 	sent clock.Span // see sentAt
 }
 
-// Read returns the clues of a run of the planned faults. It returns nil if the run has no finding, or no count of its faults.
+// ReadClues returns the clues of a run of the planned faults. It returns nil if the run has no finding, or no count of its faults.
 // Without a log, it knows only which faults fired.
-func Read(planned []fault.Clause, log *history.Log, out *outcome.Outcome) *Run {
+func ReadClues(planned []fault.Clause, log *history.Log, out *outcome.Outcome) *Clues {
 	findings := out.Findings()
 	if len(findings) == 0 || len(out.Faults) < len(planned) {
 		return nil
 	}
 	r := reader{log: cmp.Or(log, &history.Log{}), origin: clock.Instant(out.Start.ReadyNS)}
-	run := &Run{Evidence: map[string][]Event{}}
+	run := &Clues{Evidence: map[string][]Event{}}
 	run.Writes, run.Reads = caveats.Pairs(out.Aimed).Classes()
 	for i, c := range planned {
 		if count := out.Faults[i]; count.Fired > 0 {

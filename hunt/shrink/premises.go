@@ -1,4 +1,4 @@
-package clues
+package shrink
 
 // Premises say what a correct program may rely on, so that shrinking must leave it as it is.
 type Premises struct {
