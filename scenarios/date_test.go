@@ -25,7 +25,7 @@ func TestGuestsStartOnThePlansDate(t *testing.T) {
 	p := s.Draw(1)
 	require.Equal(t, "2026-01-01 00:00:00", dateOf(p))
 
-	s.Date = time.Date(2031, 5, 6, 9, 0, 0, 0, time.FixedZone("", 2*3600))
+	s.Settings.Date = time.Date(2031, 5, 6, 9, 0, 0, 0, time.FixedZone("", 2*3600))
 	require.Equal(t, "2031-05-06 07:00:00", dateOf(s.Draw(1)))
 	require.Equal(t, "2026-01-01 00:00:00", dateOf(p), "a saved plan keeps its date")
 

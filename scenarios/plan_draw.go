@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 	"github.com/zoobreak/zoobreak/sim/host/abi"
@@ -62,27 +63,27 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 	// A program that runs out of operations stops by itself.
 	p.AwaitProgress = (kind.guestClients || p.GuestServers && kind.commands) && s.Ops == nil
 	p.AwaitProgress = p.AwaitProgress || s.System.ReadyWorkload() != nil // its other roles may use a lock
-	settings := s.settingsKey(kind, seed, p)
-	if adapted := s.drawWorkload(key.Of("workload"), settings.Of("workload"), p); adapted != s {
+	shared := s.settingsKey(kind, seed, p)
+	if adapted := s.drawWorkload(key.Of("workload"), shared.Of("workload"), p); adapted != s {
 		s, kind = adapted, adapted.systemKind()
 	}
 	if key.Of("mixed").Chance(1, 2) {
 		p.Mixed = mixedSegments
 	}
 	if s.Knobs {
-		p.Knobs = drawKnobs(settings.Of("knobs"), s.Session)
+		p.Knobs = drawKnobs(shared.Of("knobs"), s.Session)
 	}
 	if s.Modes {
-		p.Modes = drawModes(settings.Of("modes"))
+		p.Modes = drawModes(shared.Of("modes"))
 	}
 	if len(s.Policies) > 0 {
 		p.Policy = s.Policies[key.Of("policy").Below(uint64(len(s.Policies)))].Name
 	}
 	if s.ShortEpochs {
-		p.Knobs.drawShortEpochs(settings.Of("epochs"))
+		p.Knobs.drawShortEpochs(shared.Of("epochs"))
 	}
 	if s.OldNodes {
-		p.Knobs.drawOldNodes(settings.Of("old nodes"))
+		p.Knobs.drawOldNodes(shared.Of("old nodes"))
 	}
 	for c := 1; s.Ops != nil && c <= s.Clients; c++ {
 		p.Ops = append(p.Ops, s.Ops(key.Of("ops").Int(uint64(c)), c)...)
@@ -91,12 +92,12 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 		p.drawForUnknownGuests(key.Of("guests"))
 	}
 	if s.observedEnsemble(p) > 0 {
-		p.Knobs.drawContainerCheck(settings)
+		p.Knobs.drawContainerCheck(shared)
 	}
 	if kind.commands && slices.Contains(s.Faults.Kinds, fault.Rot) { // the user has asked for damaged disks
 		p.Knobs.UnorderedAppends = key.Of("unordered appends").Chance(1, 2)
 	}
-	if s.moves && kind.commands {
+	if s.Settings.Has(settings.Moves) && kind.commands { // the connect string of a real process cannot change while it runs
 		p.Knobs.HostNames = s.whyNoHostNames() == ""
 	}
 	s.setStartup(p)
@@ -107,7 +108,7 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 	if s.System != nil && slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return c.Kind == fault.SlowThread }) {
 		p.Packages = s.System.Packages
 	}
-	s.drawRoot(kind, p, settings)
+	s.drawRoot(kind, p, shared)
 	return p
 }
 
@@ -143,10 +144,10 @@ func (s *Scenario) date() time.Time {
 	switch {
 	case !s.HasGuests():
 		return time.Time{}
-	case s.Date.IsZero():
+	case s.Settings.Date.IsZero():
 		return defaultDate
 	}
-	return s.Date.UTC()
+	return s.Settings.Date.UTC()
 }
 
 // drawForUnknownGuests adapts a new plan to programs that choose their own session timeouts and leases.

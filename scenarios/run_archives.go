@@ -60,8 +60,8 @@ func (s *Scenario) dumpModule(a *program.Archives, p *Plan, v *view.View) {
 func (s *Scenario) TrainingPlan(engine int) *Plan {
 	plain := *s
 	plain.variant, plain.usualUntil = nil, 0 // earlier releases drew this plan without a test's limits
-	plain.Until, plain.Settings.LongestOutage, plain.moves = 0, 0, false
-	plain.Settings.Remove(settings.Thorough, settings.Threads)
+	plain.Until, plain.Settings.LongestOutage = 0, 0
+	plain.Settings.Remove(settings.Thorough, settings.Threads, settings.Moves)
 	p := plain.draw(1, engine, func(system *patterns.System, seed uint64) patterns.Drawn {
 		return system.DrawTraining(seed, s.System != nil)
 	})

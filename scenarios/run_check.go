@@ -79,7 +79,7 @@ func (set *CheckerSet) checkHistory(log *history.Log, out *outcome.Outcome) (che
 			x.Reason = ""
 		}
 		switch {
-		case isOptional && !(set.scenario.AllChecks && marked.InAllChecks()):
+		case isOptional && !(set.scenario.Settings.AllChecks && marked.InAllChecks()):
 			unasked = append(unasked, x)
 		case !complete && len(x.Findings)+len(x.Excused) == 0:
 		case set.mayLackPremise(c) && x.Verdict != outcome.Pass && x.Verdict != outcome.Fail:

@@ -20,7 +20,7 @@ func TestAllChecksDoesNotCoverANewOptionalChecker(t *testing.T) {
 		r.Find(rule.ID, "litter", outcome.Bug, nil, "a node is left")
 	})
 	s := scenarios.Wire().WithoutFaults()
-	s.AllChecks, s.Checkers = true, append(s.Checkers, optional.Checker{Checker: tidy})
+	s.Settings.AllChecks, s.Checkers = true, append(s.Checkers, optional.Checker{Checker: tidy})
 	run := func(level warnings.Level) *outcome.Outcome {
 		s.Settings.Strict = level
 		out, clean := scenarios.Run(s, s.Draw(1), scenarios.Options{})

@@ -27,9 +27,10 @@ func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
 		Name: s.Name, Probe: service.probeRole().forRunner(), Kinds: kind.guests,
 		RoleHosts: s.roleHosts, Addresses: s.serverAddresses(p), Port: service.Port, Decode: service.Decode, Outside: s.Outside, System: s.System,
 		Startup: resolved.Startup{KnowsReadiness: s.knowsReadiness(), HasSteps: s.hasSteps(), ProbeServes: s.probeServes(p)},
-		Session: s.Session, Settle: s.Settle, Backoff: s.backoff(p), DefaultSettle: s.hasDefaultSettle(), AtEnd: s.AtEnd, AllChecks: s.AllChecks,
-		GuestChecks: resolved.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Strict: checks.Strict, Failed: checks.Failed},
+		Session: s.Session, Settle: s.Settle, Backoff: s.backoff(p), DefaultSettle: s.hasDefaultSettle(), AtEnd: s.AtEnd, AllChecks: s.Settings.AllChecks,
+		GuestChecks: resolved.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Failed: checks.Failed},
 	}
+	r.GuestChecks.Strict = s.Settings.KnownDefects || s.Settings.Expect != ""
 	r.View, r.Ensemble, r.GoClients = v, s.observedEnsemble(p), s.HasGoProcesses()
 	r.Names, r.LongestSession, r.Quorum = s.serverNames(p), s.longestSession(p), s.quorum(p)
 	r.Stock = resolved.Stock{Refusals: p.Knobs.StockWarnings, ShortSessions: p.Knobs.StockWarnings && p.Knobs.MinSession == 0}

@@ -36,7 +36,7 @@ type Scenario struct {
 	// FormerName, if set, is a name that earlier releases gave to the scenario's file, and to other files too.
 	FormerName string
 
-	// Settings are those that Apply was last given.
+	// Settings are those that Apply was last given. They are the only home of each setting.
 	Settings settings.Resolved
 	// Until is the latest start of a fault, if a scenario file has stated one.
 	Until clock.Span
@@ -49,7 +49,6 @@ type Scenario struct {
 	GoFailures func(*history.Log) *outcome.Finding
 
 	added patterns.Story // the Story as AddStory alone would have made it
-	moves bool           // MoveServers was called
 
 	Name    string
 	Summary string
@@ -70,9 +69,7 @@ type Scenario struct {
 	Settle   time.Duration
 	// Session is the clients' session timeout.
 	Session time.Duration
-	// Date is what the wall clocks of guests show when a run begins. The default is 2026-01-01 UTC.
-	Date   time.Time
-	Faults fault.Menu
+	Faults  fault.Menu
 	// Story, if set, draws faults that belong together, besides those of the menu.
 	Story func(key rng.Key) []fault.Clause
 	// Production adds what guests meet in production: session expiries, broken connections, rolling restarts and DNS failures.
@@ -126,8 +123,6 @@ type Scenario struct {
 	Outside bool
 	// Checkers judge each run, together with those of the service: see CheckersFor.
 	Checkers []checkers.Checker
-	// AllChecks makes findings of the rules that a correct system need not keep. Without it they give warnings.
-	AllChecks bool
 	// Model, if set, is the sequential object that the program's operations must be linearizable to. It is a cross-check.
 	Model checkers.Checker
 	// AtEnd records in the history what only the running process can see at the end of a run, for a checker to read.

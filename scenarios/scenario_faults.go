@@ -61,16 +61,6 @@ func (s *Scenario) Without(kinds ...fault.Kind) {
 	s.excluded = slices.Concat(s.excluded, kinds)
 }
 
-// MoveServers restarts all servers at new addresses in half of the plans: at once, or one after the other.
-// Real processes then get the servers' names, because their connect string cannot change while they run.
-func (s *Scenario) MoveServers() {
-	s.AddStory(patterns.Moves(s.Faults))
-	s.moves = true
-}
-
-// LoseData brings the ensemble back empty, or from an old backup, in half of the plans.
-func (s *Scenario) LoseData() { s.AddStory(patterns.DataLoss(s.Faults)) }
-
 // KillGuests kills and restarts guests, mostly just after they have acquired a lock or sent a write. A Go function can be
 // killed in tier B only.
 func (s *Scenario) KillGuests() { s.AddStory(patterns.Kills(s.Faults, s.unknownGuests)) }

@@ -14,8 +14,6 @@ type GuestChecks struct {
 	// 10 s, after the slowest handshake of go-zookeeper/zk. It is also how long a connected client may lead after it was
 	// deposed; there 0 is a session timeout plus 2 s.
 	Converge time.Duration
-	// Strict makes findings of the known defects of client libraries.
-	Strict bool
 	// Failed, if set, reports whether an assertion of the test has failed. The history then has the instant.
 	Failed func() bool
 	// Writes are the nodes that a background writer changes.

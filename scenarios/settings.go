@@ -23,7 +23,6 @@ func Apply(s *Scenario, x settings.Resolved) error {
 	for _, kind := range x.Without {
 		s.Without(fault.Kind(kind))
 	}
-	s.Date, s.AllChecks, s.GuestChecks.Strict = x.Date, x.AllChecks, x.KnownDefects || x.Expect != ""
 	if x.Expect != "" {
 		s.Expected = verdict.Pattern(x.Expect).Selects
 	}
@@ -56,9 +55,9 @@ func (s *Scenario) addMode(mode settings.Mode) {
 	case settings.Slowness:
 		s.SlowGuests()
 	case settings.Moves:
-		s.MoveServers()
+		s.AddStory(patterns.Moves(s.Faults))
 	case settings.DataLoss:
-		s.LoseData()
+		s.AddStory(patterns.DataLoss(s.Faults))
 	case settings.DiskDamage:
 		service := *s.Service
 		service.Survives = fault.AnyMinority
@@ -70,14 +69,6 @@ func (s *Scenario) addMode(mode settings.Mode) {
 func Begin(s *Scenario, built settings.Settings) {
 	built.MinSession, built.MaxSession = 0, 0
 	_ = Apply(s, settings.Resolved{Settings: built})
-}
-
-// Asked returns the settings of a scenario, with those that Go code has since written to its fields.
-func Asked(s *Scenario) settings.Settings {
-	asked := s.Settings.Settings
-	asked.Date, asked.AllChecks = s.Date, s.AllChecks
-	asked.KnownDefects = asked.KnownDefects || s.GuestChecks.Strict && asked.Expect == ""
-	return asked
 }
 
 // Facts returns the needs of settings that the scenario meets.

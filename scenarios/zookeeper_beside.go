@@ -98,7 +98,7 @@ func (r Role) declaresFromLog() bool {
 // loggedOnly selects the findings that rest only on what processes have logged, or have not declared.
 func (set *CheckerSet) loggedOnly(log *history.Log) judge.Selection {
 	users := set.ensembleRoles()
-	if users == nil || set.scenario.AllChecks {
+	if users == nil || set.scenario.Settings.AllChecks {
 		return nil
 	}
 	ofSessions := slices.Concat(lockCheckers(), flowCheckers, []checkers.Checker{guestchecks.Declarations(), guestchecks.Waiters(), guestchecks.Grants()})

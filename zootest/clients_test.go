@@ -160,7 +160,7 @@ func TestTheDeadlockOfCurrentZKInReauthenticationIsKnown(t *testing.T) {
 	require.Empty(t, rulesBroken(out))
 	require.Equal(t, 1, threats(out, "known defect of go-zookeeper/zk: deadlock when credentials cannot be sent again"))
 
-	s.GuestChecks.Strict = true
+	s.Settings.KnownDefects = true
 	out, _ = scenarios.Run(s, p, scenarios.Options{})
 	require.NotEmpty(t, rulesBroken(out))
 }

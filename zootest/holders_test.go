@@ -117,7 +117,7 @@ func TestAPartitionedLeaderIsAKnownDefectOnlyInOlderPlans(t *testing.T) {
 	require.Empty(t, rulesBroken(out))
 	require.Equal(t, 1, threats(out, "known defect of go-zookeeper/zk: no expiry while disconnected"))
 
-	s.GuestChecks.Strict = true
+	s.Settings.KnownDefects = true
 	out, _ = scenarios.Run(s, p, scenarios.Options{})
 	require.Len(t, out.Findings(), 1)
 	require.Equal(t, "leader-notified: it is partitioned", out.Findings()[0].Signature)

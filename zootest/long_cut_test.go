@@ -52,7 +52,7 @@ func retryingQueue(giveUp func(*Process) bool) func(*Process) {
 
 func inLongCut(t *testing.T, giveUp func(*Process) bool) (out *outcome.Outcome, warned []string) {
 	s := scenario("retries", World{Clients: 2}.orDefault(), retryingQueue(giveUp))
-	s.AllChecks = true
+	s.Settings.AllChecks = true
 	plans := secondPlans(s, "long-cut")
 	require.Len(t, plans, 2, "a cut, and an outage of the servers")
 	require.GreaterOrEqual(t, time.Duration(plans[0].Duration), time.Minute)

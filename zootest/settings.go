@@ -129,7 +129,7 @@ func (b blueprint) withOptions(t *testing.T, s *scenarios.Scenario) *goTest {
 	own := *s
 	own.Name, own.Checkers = t.Name(), slices.Clone(s.Checkers)
 	h := &goTest{t: t, scenario: &own}
-	h.settings.Settings = scenarios.Asked(s)
+	h.settings.Settings = s.Settings.Settings
 	for _, o := range b.options {
 		o(h)
 	}

@@ -366,7 +366,7 @@ func TestAReplicaThatDiffersIsAFindingOnlyWithAllChecks(t *testing.T) {
 	require.Len(t, out.Warnings, 1)
 	require.Equal(t, "replicas-agree", out.Warnings[0].Rule)
 
-	s.AllChecks = true
+	s.Settings.AllChecks = true
 	_, found := quietRun(s, scenarios.Options{}).Find("replicas-agree: they differ after the faults")
 	require.True(t, found)
 }

@@ -63,7 +63,7 @@ func configure(s *scenarios.Scenario) error {
 		return usage("--checker goes with a program, or a scenario file that has roles; %s is neither", s.Name)
 	}
 	if s.Settings.Facts == 0 && len(invoked.Entries) > 0 {
-		x, err := invoked.With(scenarios.Facts(s)).Resolve(scenarios.Asked(s))
+		x, err := invoked.With(scenarios.Facts(s)).Resolve(s.Settings.Settings)
 		if err == nil {
 			err = scenarios.Apply(s, x)
 		}

@@ -109,7 +109,7 @@ func entriesIn(file []byte) (all []settings.Entry, err error) {
 
 // typedSettings returns those that are fields of the file, without the modes that cannot reach the clients of its scenario.
 func (f *File) typedSettings(s *scenarios.Scenario) settings.Settings {
-	x := scenarios.Asked(s)
+	x := s.Settings.Settings
 	x.Duration, x.Settle, x.Session = span(f.Duration), span(f.Settle), span(f.Session)
 	x.Ensemble, x.LongestOutage = cmp.Or(f.Servers, int(f.ZooKeeper)), span(f.Faults.LongestOutage)
 	if len(f.Roles) > 0 {
