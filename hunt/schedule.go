@@ -10,7 +10,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/zoobreak/zoobreak/hunt/internal/dispatch"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
@@ -76,7 +75,7 @@ type scheduler struct {
 	waiting map[int]waitingJob // by its number in the queue
 
 	mu      sync.Mutex // runs that end use these too
-	queue   *dispatch.Queue
+	queue   *runQueue
 	firstOf map[sighting]int // the lowest number of a run that has shown it
 
 	firstTook, latestTook time.Duration // the real time of the first run that ended, and of the latest after it
@@ -97,7 +96,7 @@ type waitingJob struct {
 // schedule starts runs until the seeds or the time are used up, or ctx ends. It returns their jobs in the order of the seeds.
 func (h *hunt) schedule(ctx context.Context, w work) <-chan job {
 	workers := h.runner.Size()
-	s := &scheduler{hunt: h, work: w, free: make(chan int, workers), queue: dispatch.New(workers)}
+	s := &scheduler{hunt: h, work: w, free: make(chan int, workers), queue: newRunQueue(workers)}
 	s.waiting, s.firstOf = map[int]waitingJob{}, map[sighting]int{}
 	room := 4 * workers
 	if workers > 1 { // for the runs that share a start-up
@@ -187,9 +186,9 @@ func (s *scheduler) shortOfTime() bool {
 
 func (s *scheduler) add(j job) {
 	j.result = make(chan result, 1)
-	var startup dispatch.Startup
+	var startup startupKey
 	if j.outline != nil && j.outline.Root != nil {
-		startup = dispatch.Startup{Scenario: j.first.Of.Name, Root: j.outline.Root.Noise}
+		startup = startupKey{Scenario: j.first.Of.Name, Root: j.outline.Root.Noise}
 	}
 	s.mu.Lock()
 	number := s.queue.Add(startup)

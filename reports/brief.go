@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/reports/internal/aftermath"
 )
 
 // What fits on one screen.
@@ -41,7 +40,7 @@ func Brief(w io.Writer, f Finding) error {
 	b.WriteString(indented(t.libraryCalls(f, rows, briefLibraryCalls, t.briefLeadsWay(f)), 2))
 
 	var end strings.Builder // has signatures and commands, which must stay as they are
-	for _, line := range aftermath.Lines(f.Finding, f.Outcome) {
+	for _, line := range Aftermath(f.Finding, f.Outcome) {
 		fmt.Fprintf(&end, "  %s\n", Printable(line))
 	}
 	writeNotes(&end, f)

@@ -9,7 +9,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports/correct"
-	"github.com/zoobreak/zoobreak/reports/internal/aftermath"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
 
@@ -32,7 +31,7 @@ func Markdown(w io.Writer, f Finding) error {
 		{"Details", codeBlock(f.Finding.Detail, 0)},
 		{"The transactions", transactionsSection(f)},
 		{"What happened", narrative(f)},
-		{"Consequences", list(aftermath.Lines(f.Finding, f.Outcome))},
+		{"Consequences", list(Aftermath(f.Finding, f.Outcome))},
 		{"Output and log files", links(f.Links())},
 		{"What the power losses dropped", rowsOf(f.Losses())},
 		{"Diagram", chart(f)},

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/net/pcapng"
-	"github.com/zoobreak/zoobreak/reports/internal/aftermath"
 )
 
 // maxNotes bounds the caveats that are printed under a test.
@@ -31,7 +30,7 @@ func Text(w io.Writer, f Finding) error {
 		fmt.Fprintf(&b, "  (%s of less relevance omitted.)\n", count(t.leftOut, "event"))
 	}
 	b.WriteString(indented(t.libraryCalls(f, t.rows(), maxLibraryCalls)+t.faultsLeftOut(f), 2))
-	for _, line := range aftermath.Lines(f.Finding, f.Outcome) {
+	for _, line := range Aftermath(f.Finding, f.Outcome) {
 		fmt.Fprintf(&b, "  %s\n", Printable(line))
 	}
 	fmt.Fprintf(&b, "  %s\n", f.Shrunk())

@@ -19,7 +19,6 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/apachezk"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
-	"github.com/zoobreak/zoobreak/scenarios/internal/onapache"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim"
@@ -180,7 +179,7 @@ func (h apacheHooks) prepare(s *Scenario, p *Plan, w runner.Access, about *World
 	if h.sweep {
 		settings.Purge, settings.ObserverMasters, settings.Reconfig, settings.FirstRelease = true, true, p.Modes.Reconfig, string(p.Modes.ZooKeeper)
 	}
-	return apacheRun{Run: onapache.NewRun(settings, onapache.World{Sim: w.World, Settle: s.Settle, Pass: w.Pass, Report: w.Report, Warn: w.Warn})}
+	return apacheRun{Run: apache.NewRun(settings, apache.World{Sim: w.World, Settle: s.Settle, Pass: w.Pass, Report: w.Report, Warn: w.Warn})}
 }
 
 // apacheSettings returns what the knobs and modes of a plan say to Apache's servers.
@@ -197,7 +196,7 @@ func (s *Scenario) apacheSettings(p *Plan, hosts []string) apache.Settings {
 // apacheRun is the hooks of one run.
 type apacheRun struct {
 	runner.NoHooks
-	*onapache.Run
+	*apache.Run
 }
 
 func (apacheHooks) adapt(set *CheckerSet) {
@@ -206,17 +205,17 @@ func (apacheHooks) adapt(set *CheckerSet) {
 	set.own, set.service = slices.DeleteFunc(set.own, replaced), append(slices.DeleteFunc(set.service, replaced), own...)
 	for i, c := range set.always {
 		if c.Name() == runchecks.ProcessChecker {
-			set.always[i] = onapache.WithoutServerExits{Checker: c}
+			set.always[i] = apache.WithoutServerExits{Checker: c}
 		}
 	}
 }
 
 // conclude tells the judge what is known of Apache's servers. The checkers were written for the built-in ones.
 func (apacheHooks) conclude(set *CheckerSet, log *history.Log, out *outcome.Outcome, run *judge.Run) {
-	out.Unchecked = slices.Clone(onapache.Unchecked)
+	out.Unchecked = slices.Clone(apache.Unchecked)
 	judge.Unread(out, outcome.Unchecked{Name: apache.LogChecker, Reason: "the servers have logged nothing, so only their exits and acknowledgements were checked"})
-	onapache.NameSkippedReplies(log, out)
-	run.UnseenExpiry = func(f outcome.Finding) bool { return onapache.NeedsUnseenExpiry(log, f) }
+	apache.NameSkippedReplies(log, out)
+	run.UnseenExpiry = func(f outcome.Finding) bool { return apache.NeedsUnseenExpiry(log, f) }
 	broken := slices.ContainsFunc(out.Checks, func(c outcome.Check) bool {
 		return runchecks.Named(serverCheckers(), c.Name) != nil && (c.Verdict == outcome.Fail || c.Verdict == outcome.Unknown)
 	})

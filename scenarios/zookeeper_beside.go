@@ -13,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/apache"
 	"github.com/zoobreak/zoobreak/scenarios/apachezk"
-	"github.com/zoobreak/zoobreak/scenarios/internal/onapache"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -41,8 +40,8 @@ func (s *Scenario) withEnsemble(p *Plan, a runner.Access, about *World) (*Servic
 	}
 	settings := apache.Settings{Release: apachezk.Release(), Hosts: hosts, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, Rules: p.rules()}
 	settings.LocalSessions = p.Modes.LocalSessions && s.hasGuestModes(p)
-	world := onapache.World{Sim: a.World, Settle: s.Settle, Pass: a.Pass, Report: a.Report, Warn: a.Warn}
-	return &service, besideApache{Beside: onapache.NewBeside(settings, world)}
+	world := apache.World{Sim: a.World, Settle: s.Settle, Pass: a.Pass, Report: a.Report, Warn: a.Warn}
+	return &service, besideApache{Beside: apache.NewBeside(settings, world)}
 }
 
 // ensembleProbeSession is the least timeout of those clients.
@@ -51,7 +50,7 @@ const ensembleProbeSession = 4 * time.Second
 // besideApache is the hooks of a run whose ensemble is Apache's.
 type besideApache struct {
 	runner.NoHooks
-	onapache.Beside
+	apache.Beside
 }
 
 // addEnsembleCheckers adds the checkers of ZooKeeper's clients that the set lacks. The rules that need no declaration are

@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
-	"github.com/zoobreak/zoobreak/reports/internal/aftermath"
 	"github.com/zoobreak/zoobreak/reports/travel"
 )
 
@@ -156,4 +155,4 @@ func (v view) Draws(kind string) bool {
 }
 
 // Aftermath says what followed from the finding.
-func (v view) Aftermath() []string { return aftermath.Lines(v.F.Finding, v.F.Outcome) }
+func (v view) Aftermath() []string { return reports.Aftermath(v.F.Finding, v.F.Outcome) }

@@ -6,12 +6,12 @@
 // A server that becomes read-only is read in the same way at once.
 //
 // Owns: the servers' settings, the protocol between leader and learner, the members in force, the audit, the checkers of that evidence, and the
-// list of known bugs.
+// list of known bugs. Also their part of a simulated run, from installation to the final audit (run*.go).
 //
 // Does not own: finding the installation (scenarios/apachezk), the file formats (node/zkdata), running a process
 // (sim/host/trap), or the drawing of plans (scenarios).
 //
-// May import: sim/host/abi, checkers, client, history, wire, node/tree, node/quorum, node/zkdata, the machine's sockets and files, and the interfaces
+// May import: sim, scenarios/apachezk, checkers, client, history, wire, node/tree, node/quorum, node/zkdata, the machine's sockets and files, and the interfaces
 // of clock, net and disk.
 //
 // Start reading at: Observer, then order.go, then Checkers. causes.go names a finding after a known bug.

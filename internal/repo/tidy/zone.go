@@ -56,7 +56,6 @@ var Outside = []struct{ Path, Reason string }{
 	{"checkers/properties/external", "talks to a real process, and limits its time"},
 	{"checkers/internal/stack", "reads the Go stack of a panic"},
 	{"internal/lib/gojson", "reaches unexported fields through pointers"},
-	{"sim/host/stagger", "sleeps on the goroutine of a guest"},
 	{"internal/lib/filelock", "waits for other processes"},
 	{"internal/lib/lifeline", "starts processes, and passes signals on"},
 	{"internal/lib/memlimit", "reads the limits of this process, and starts another"},

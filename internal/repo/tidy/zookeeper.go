@@ -35,8 +35,6 @@ var zooKeeperOnly = []struct{ Path, Reason string }{
 	{"scenarios/internal/etcdtap", "records the locks of etcd as its own are"},
 	{"scenarios/catalogue", "has the scenarios of the recipes"},
 	{"scenarios/course", "has the exercises on the client"},
-	{"scenarios/internal/frames", "records the packets of the built-in client"},
-	{"scenarios/internal/onapache", "runs Apache's servers in a simulated world"},
 	{"scenarios/internal/simserver", "runs the built-in servers in a simulated world"},
 }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/traffic/replies"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
@@ -74,7 +73,7 @@ func (d *Deployment) failureOf(l load) []string {
 	for _, g := range l.guests {
 		hosts = append(hosts, netip.MustParseAddr(sim.ClientHost(g.Number())))
 	}
-	refused, certain := replies.OnlyErrors(d.packets.View(d.capturedHosts()), hosts)
+	refused, certain := onlyErrorReplies(d.packets.View(d.capturedHosts()), hosts)
 	switch {
 	case !certain:
 		return nil

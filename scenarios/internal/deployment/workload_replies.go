@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/traffic/replies"
 	"github.com/zoobreak/zoobreak/workloads/driver"
 	"github.com/zoobreak/zoobreak/workloads/workload"
 )
@@ -17,7 +16,7 @@ import (
 // unconfirmedWrite is an acknowledged write that no reply is known to confirm.
 type unconfirmedWrite struct {
 	workload.Written
-	evidence   replies.Evidence
+	evidence   replyEvidence
 	unreceived bool
 }
 
@@ -55,17 +54,17 @@ func (d *Deployment) checkReplies(losses workload.Losses) *history.SetupError {
 const exitOnErrors = "make the command exit with a code other than 0 on every error and timeout, as curl -f and redis-cli -e do"
 
 func (d *Deployment) unconfirmedWrites(losses workload.Losses) (all []unconfirmedWrite) {
-	traffic, clients := d.packets.View(d.capturedHosts()), map[int]*replies.Client{}
+	traffic, clients := d.packets.View(d.capturedHosts()), map[int]*clientTraffic{}
 	writes := losses.Missing
 	if d.claims.run.Kind == workload.Register { // a false acknowledgment breaks linearizability even if no read has missed its value
 		writes = slices.Concat(writes, losses.Kept())
 	}
 	for _, x := range writes {
 		if clients[x.Client] == nil {
-			clients[x.Client] = replies.ClientAt(traffic, netip.MustParseAddr(hostOfClient(x.Client)))
+			clients[x.Client] = trafficOfClient(traffic, netip.MustParseAddr(hostOfClient(x.Client)))
 		}
 		e := clients[x.Client].Write(x.Value, x.CallAt, x.ReturnAt)
-		if e.Verdict != replies.Confirmed {
+		if e.Verdict != replyConfirmed {
 			all = append(all, unconfirmedWrite{x, e, !d.claims.delivered(x)})
 		}
 	}
@@ -73,9 +72,9 @@ func (d *Deployment) unconfirmedWrites(losses workload.Losses) (all []unconfirme
 }
 
 var denials = [...]string{
-	replies.Refused:    "the reply was an error",
-	replies.Unanswered: "it had got no reply",
-	replies.Unsent:     "its connection ended before it sent the write",
+	replyRefused: "the reply was an error",
+	replyMissing: "it had got no reply",
+	writeUnsent:  "its connection ended before it sent the write",
 }
 
 // hiddenError shows the first of the writes that a server has received, or else the first of all.

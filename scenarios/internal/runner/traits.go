@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/sim/guest"
-	"github.com/zoobreak/zoobreak/sim/host/stagger"
 )
 
 // setSkew puts the guest's wall clock ahead for the whole run. In tier A the guest starts late instead.
@@ -24,7 +23,7 @@ func (g *inProcessGuest) staggered(program func(*guest.Process)) func(*guest.Pro
 		return program
 	}
 	return func(p *guest.Process) {
-		stagger.Wait(g.stagger)
+		guest.Stagger(g.stagger)
 		program(p)
 	}
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/invariant"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/net"
-	"github.com/zoobreak/zoobreak/scenarios/internal/frames"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/proc"
 	"github.com/zoobreak/zoobreak/sim/resource"
@@ -125,12 +124,12 @@ func (ps *programs) opener(l *life, id int, key rng.Key) func() client.Client {
 				Violated: func(what string) { invariant.That(false, "servers speak the protocol: %s", what) },
 			}
 			if ps.Frames {
-				recorder := frames.NewRecorder(n, ps.w.log, id, cfg.Servers, &ps.conns[id-1], l.rt.Now)
+				recorder := newFrameRecorder(n, ps.w.log, id, cfg.Servers, &ps.conns[id-1], l.rt.Now)
 				n, cfg.Tap, cfg.ReadOnly = recorder, recorder.Tap, ps.ReadOnly
 			}
 			native := native.NewClient(l.rt, cfg, n, alarm)
 			c = record.New(native, l.book)
-			if recorder, ok := n.(*frames.Recorder); ok {
+			if recorder, ok := n.(*frameRecorder); ok {
 				return recorder.Watch(native)
 			}
 			return native

@@ -1,4 +1,4 @@
-package dispatch
+package hunt
 
 import (
 	"math/rand/v2"
@@ -11,7 +11,7 @@ import (
 // model is a hunt in virtual time. A run takes 100 on average, and a start-up 230, which are Curator's proportions.
 type model struct {
 	workers, runs int
-	startupOf     func(run int) Startup
+	startupOf     func(run int) startupKey
 	finding       int  // the run that ends the hunt; 0: none
 	inOrder       bool // the queue never has a choice
 }
@@ -21,11 +21,11 @@ type cost struct {
 	startups, time int
 }
 
-func byRoot(run int) Startup { return Startup{"a", uint64(run / 32)} }
+func byRoot(run int) startupKey { return startupKey{"a", uint64(run / 32)} }
 
 func (m model) hunt(t *testing.T) (c cost) {
-	q, random := New(m.workers), rand.New(rand.NewPCG(1, uint64(m.finding)))
-	freeAt, latest, snapshots := make([]int, m.workers), make([]int, m.workers), make([][]Startup, m.workers)
+	q, random := newRunQueue(m.workers), rand.New(rand.NewPCG(1, uint64(m.finding)))
+	freeAt, latest, snapshots := make([]int, m.workers), make([]int, m.workers), make([][]startupKey, m.workers)
 	for m.finding == 0 || q.First() <= m.finding {
 		worker := slices.Index(freeAt, slices.Min(freeAt))
 		if latest[worker] == m.finding {
@@ -59,12 +59,12 @@ func (m model) ratio(t *testing.T) float64 {
 }
 
 func TestEachRunStartsOnce(t *testing.T) {
-	for name, startupOf := range map[string]func(int) Startup{
+	for name, startupOf := range map[string]func(int) startupKey{
 		"roots":     byRoot,
-		"a shard":   func(run int) Startup { return byRoot(5 * run) },
-		"scenarios": func(run int) Startup { return Startup{"abc"[run%3:], uint64(run / 96)} },
-		"some without a root": func(run int) Startup {
-			return []Startup{{}, byRoot(run), byRoot(run)}[run%3]
+		"a shard":   func(run int) startupKey { return byRoot(5 * run) },
+		"scenarios": func(run int) startupKey { return startupKey{"abc"[run%3:], uint64(run / 96)} },
+		"some without a root": func(run int) startupKey {
+			return []startupKey{{}, byRoot(run), byRoot(run)}[run%3]
 		},
 	} {
 		for _, workers := range []int{2, 7, 40} {
@@ -79,7 +79,7 @@ func TestEachRunStartsOnce(t *testing.T) {
 
 func TestRunsStartInOrderIfNothingIsGained(t *testing.T) {
 	assert.IsIncreasing(t, model{workers: 1, runs: 300, startupOf: byRoot}.hunt(t).order)
-	assert.IsIncreasing(t, model{workers: 8, runs: 300, startupOf: func(int) Startup { return Startup{} }}.hunt(t).order)
+	assert.IsIncreasing(t, model{workers: 8, runs: 300, startupOf: func(int) startupKey { return startupKey{} }}.hunt(t).order)
 }
 
 func TestALongHuntPaysForMostStartupsOnce(t *testing.T) {
@@ -98,7 +98,7 @@ func TestAFindingOfTheFirstRootIsNotDelayed(t *testing.T) {
 }
 
 func TestHurriedRunsStartFirst(t *testing.T) {
-	q := New(2)
+	q := newRunQueue(2)
 	for run := range 400 {
 		q.Add(byRoot(run))
 	}

@@ -1,7 +1,6 @@
-package onapache
+package apache
 
 import (
-	"github.com/zoobreak/zoobreak/scenarios/apache"
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
@@ -9,7 +8,7 @@ import (
 type Beside struct{ run *Run }
 
 // NewBeside is NewRun for such an ensemble, whose servers are the first ones.
-func NewBeside(settings apache.Settings, w World) Beside { return Beside{NewRun(settings, w)} }
+func NewBeside(settings Settings, w World) Beside { return Beside{NewRun(settings, w)} }
 
 // Attach follows a server if it is one of the ensemble. Its role has installed its files.
 func (b Beside) Attach(server int, c *trap.Config) {

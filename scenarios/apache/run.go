@@ -1,4 +1,4 @@
-package onapache
+package apache
 
 import (
 	"fmt"
@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/net"
-	"github.com/zoobreak/zoobreak/scenarios/apache"
 	"github.com/zoobreak/zoobreak/scenarios/apachezk"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
@@ -25,18 +24,18 @@ type World struct {
 	Warn   func(history.Warning)
 }
 
-// Run connects an apache.Observer to a world. It implements sim.Expirer.
+// Run connects an Observer to a world. It implements sim.Expirer.
 type Run struct {
-	*apache.Observer
+	*Observer
 	w        World
-	settings apache.Settings
-	operator *apache.Operator // nil until a session is expired
+	settings Settings
+	operator *Operator // nil until a session is expired
 	readers  int
 }
 
 // NewRun begins to observe the servers of a world that has not started.
-func NewRun(settings apache.Settings, w World) *Run {
-	r := &Run{w: w, settings: settings, Observer: apache.NewObserver(settings, w.Report)}
+func NewRun(settings Settings, w World) *Run {
+	r := &Run{w: w, settings: settings, Observer: NewObserver(settings, w.Report)}
 	w.Sim.Expirer, r.OnReadOnly = r, r.read
 	w.Sim.Log.WatchFact = func(f *history.Fact) {
 		switch {
@@ -52,7 +51,7 @@ func NewRun(settings apache.Settings, w World) *Run {
 
 func mustStart(p *sim.Process) {
 	if err := p.Start(); err != nil {
-		panic("onapache: a client does not start: " + err.Error())
+		panic("apache: a client does not start: " + err.Error())
 	}
 }
 
@@ -62,14 +61,14 @@ func (r *Run) Attach(server int, c *trap.Config) {
 	r.Install(server, m.Disk)
 	r.follow(server, c)
 	if r.settings.Reconfig {
-		m.Sockets.Names.Groups = append(m.Sockets.Names.Groups, socket.Group{Each: apache.HostPrefix, Hosts: r.settings.Hosts})
+		m.Sockets.Names.Groups = append(m.Sockets.Names.Groups, socket.Group{Each: HostPrefix, Hosts: r.settings.Hosts})
 	}
 	if r.settings.FixedBoots {
 		c.State = r.settings.State()
 	}
 	if r.settings.FirstRelease != "" {
 		first := *c.Program
-		first.Args = apache.Args(first.Args[0], apachezk.DebianClassPath()) // the class-data archive is that of the other jars
+		first.Args = Args(first.Args[0], apachezk.DebianClassPath()) // the class-data archive is that of the other jars
 		c.Program, c.Upgraded = &first, c.Program
 	}
 }
@@ -134,14 +133,14 @@ func (r *Run) Audit() error {
 			return err
 		}
 	}
-	auditors := make([]*apache.Auditor, len(r.settings.Hosts))
+	auditors := make([]*Auditor, len(r.settings.Hosts))
 	for i := range auditors {
 		mustStart(w.Sim.AddProcess(fmt.Sprintf(auditorHost, i+1), func(env sim.Env, now clock.Now) (sim.Server, error) {
 			auditors[i] = r.NewAuditor(i+1, env.Net, env.Alarm, now)
 			return auditors[i], nil
 		}))
 	}
-	err := r.await(auditPatience, func() bool { return !slices.ContainsFunc(auditors, func(a *apache.Auditor) bool { return !a.Done() }) })
+	err := r.await(auditPatience, func() bool { return !slices.ContainsFunc(auditors, func(a *Auditor) bool { return !a.Done() }) })
 	for _, a := range auditors {
 		if err == nil {
 			a.GiveUp()

@@ -1,4 +1,4 @@
-package onapache
+package apache
 
 import (
 	"slices"
@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/witness"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/scenarios/apache"
 )
 
 // Unchecked is what the evidence of Apache's servers cannot support.
@@ -22,7 +21,7 @@ type WithoutServerExits struct{ checkers.Checker }
 
 func (c WithoutServerExits) Check(log *history.Log) outcome.Check {
 	rest := *log
-	rest.Facts = slices.DeleteFunc(slices.Clone(log.Facts), func(f history.Fact) bool { return apache.IsExit(&f) })
+	rest.Facts = slices.DeleteFunc(slices.Clone(log.Facts), func(f history.Fact) bool { return IsExit(&f) })
 	return c.Checker.Check(&rest)
 }
 
@@ -36,7 +35,7 @@ func NameSkippedReplies(log *history.Log, out *outcome.Outcome) {
 	for _, c := range out.Checks {
 		for i := range c.Findings {
 			if f := &c.Findings[i]; f.Rule == string(history.AssertionFailed) {
-				apache.NameSkippedReply(log, f)
+				NameSkippedReply(log, f)
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package replies
+package deployment
 
 import (
 	"net/netip"
@@ -11,50 +11,53 @@ import (
 	"github.com/zoobreak/zoobreak/net/capture"
 )
 
-// Verdict is what the traffic says about a write.
-type Verdict uint8
+// The files named replies*.go read from captured traffic whether a client's requests succeeded, whatever the client itself
+// reported. Traffic that no decoder understands proves nothing.
+
+// replyVerdict is what the traffic says about a write.
+type replyVerdict uint8
 
 // The verdicts.
 const (
-	Unclear    Verdict = iota
-	Confirmed          // a server replied that it had succeeded
-	Refused            // no attempt succeeded, and the last got an error
-	Unanswered         // no attempt succeeded, and the last got no reply although one was due
-	Unsent             // the client got no further than a login or a setting
+	replyUnclear   replyVerdict = iota
+	replyConfirmed              // a server replied that it had succeeded
+	replyRefused                // no attempt succeeded, and the last got an error
+	replyMissing                // no attempt succeeded, and the last got no reply although one was due
+	writeUnsent                 // the client got no further than a login or a setting
 )
 
-// Evidence is a verdict, and the call that shows it. Unclear has no call.
-type Evidence struct {
-	Verdict Verdict
+// replyEvidence is a verdict, and the call that shows it. replyUnclear has no call.
+type replyEvidence struct {
+	Verdict replyVerdict
 	Call    *protocol.Call
 }
 
 // Denies reports whether the client had no reason to report success.
-func (e Evidence) Denies() bool { return e.Verdict != Unclear && e.Verdict != Confirmed }
+func (e replyEvidence) Denies() bool { return e.Verdict != replyUnclear && e.Verdict != replyConfirmed }
 
 // Lines shows the call to people. The request and the reply are left out if they may have a secret.
-func (e Evidence) Lines() []string {
+func (e replyEvidence) Lines() []string {
 	c := e.Call
 	if c.From.Secret || c.To.Secret {
 		return []string{"(the traffic with " + c.To.Name + " is not shown, because it may have a secret)"}
 	}
 	reply := "(no reply)"
-	if e.Verdict != Unanswered && c.Reply != nil {
+	if e.Verdict != replyMissing && c.Reply != nil {
 		reply = c.Reply.Text
 	}
 	return []string{"to " + c.To.Name + ": " + c.Request.Text, "from " + c.To.Name + ": " + reply}
 }
 
-// Client is the traffic of a host that makes one write at a time.
-type Client struct {
+// clientTraffic is the traffic of a host that makes one write at a time.
+type clientTraffic struct {
 	calls     []*protocol.Call // its own, in order
 	datagrams []clock.Instant  // when it sent or was sent one, in order
 	since     clock.Instant    // from when the capture is complete
 }
 
-// ClientAt decodes the traffic of the host with an address.
-func ClientAt(c *capture.Capture, addr netip.Addr) *Client {
-	client, own := &Client{}, packetsOf(c, []netip.Addr{addr}, len(c.Packets))
+// trafficOfClient decodes the traffic of the host with an address.
+func trafficOfClient(c *capture.Capture, addr netip.Addr) *clientTraffic {
+	client, own := &clientTraffic{}, packetsOf(c, []netip.Addr{addr}, len(c.Packets))
 	client.calls = slices.DeleteFunc(protocol.Calls(own), func(call *protocol.Call) bool { return call.From.Addr != addr })
 	for _, p := range own.Packets {
 		if p.Kind == capture.Datagram {
@@ -83,7 +86,7 @@ func packetsOf(c *capture.Capture, hosts []netip.Addr, most int) *capture.Captur
 }
 
 // Write returns what the client was told about the write of a number, between the start of that write and its end.
-func (c *Client) Write(number string, from, until clock.Instant) Evidence {
+func (c *clientTraffic) Write(number string, from, until clock.Instant) replyEvidence {
 	after := func(t clock.Instant) int {
 		return sort.Search(len(c.calls), func(i int) bool { return c.calls[i].Request.Sent > t })
 	}
@@ -91,7 +94,7 @@ func (c *Client) Write(number string, from, until clock.Instant) Evidence {
 	next, _ := slices.BinarySearch(c.datagrams, from)
 	hasDatagram := next < len(c.datagrams) && c.datagrams[next] <= until
 	if from < c.since || hasDatagram || slices.ContainsFunc(w.calls, isUndecoded) {
-		return Evidence{}
+		return replyEvidence{}
 	}
 	if attempts := w.attemptsAt(number); len(attempts) > 0 {
 		return w.judge(attempts)
@@ -104,7 +107,7 @@ func (c *Client) Write(number string, from, until clock.Instant) Evidence {
 	if e := w.judge(attempts); e.Denies() {
 		return e
 	}
-	return Evidence{}
+	return replyEvidence{}
 }
 
 func isUndecoded(c *protocol.Call) bool { return !c.Decoded }
@@ -139,7 +142,7 @@ func (w window) attemptsAt(number string) []int {
 }
 
 // judge returns the evidence of the last attempt. That denies the write only if all the others do.
-func (w window) judge(attempts []int) (last Evidence) {
+func (w window) judge(attempts []int) (last replyEvidence) {
 	allDeny := true
 	for n, i := range attempts {
 		last = w.settle(i)
@@ -147,18 +150,18 @@ func (w window) judge(attempts []int) (last Evidence) {
 		allDeny = allDeny && last.Denies() && !mayHaveMetItself
 	}
 	if last.Denies() && !allDeny {
-		return Evidence{}
+		return replyEvidence{}
 	}
 	return last
 }
 
 // settle returns the evidence of a call or, if that is part of a transaction, of the transaction's end.
-func (w window) settle(i int) Evidence {
+func (w window) settle(i int) replyEvidence {
 	first := w.calls[i]
 	if e := w.replyTo(first); first.Answer != protocol.Pending || e.Denies() {
 		return e
 	}
-	var failure Evidence
+	var failure replyEvidence
 	for _, c := range w.calls[i+1:] {
 		switch e := w.replyTo(c); {
 		case c.Stream != first.Stream:
@@ -168,7 +171,7 @@ func (w window) settle(i int) Evidence {
 			return failure
 		case c.Answer == protocol.Pending, c.Effect == protocol.Routine && failure.Denies():
 		case failure.Denies(): // the transaction may have survived that error
-			return Evidence{}
+			return replyEvidence{}
 		default:
 			return e
 		}
@@ -176,28 +179,28 @@ func (w window) settle(i int) Evidence {
 	return failure
 }
 
-func (w window) replyTo(c *protocol.Call) Evidence {
+func (w window) replyTo(c *protocol.Call) replyEvidence {
 	switch {
 	case c.OneWay:
 	case c.Reply == nil || c.Reply.Began > w.until:
-		return Evidence{Unanswered, c}
+		return replyEvidence{replyMissing, c}
 	case c.Answer == protocol.Accepted:
-		return Evidence{Confirmed, c}
+		return replyEvidence{replyConfirmed, c}
 	case c.Answer == protocol.Refused || c.Answer == protocol.Conflict:
-		return Evidence{Refused, c}
+		return replyEvidence{replyRefused, c}
 	}
-	return Evidence{}
+	return replyEvidence{}
 }
 
 // unsent is for a window without a request for data. It shows the call at which the client stopped.
-func (w window) unsent() Evidence {
+func (w window) unsent() replyEvidence {
 	for _, c := range slices.Backward(w.calls) {
 		switch e := w.replyTo(c); {
 		case e.Denies():
 			return e
 		case !c.OneWay && c.Closed <= w.until:
-			return Evidence{Unsent, c}
+			return replyEvidence{writeUnsent, c}
 		}
 	}
-	return Evidence{}
+	return replyEvidence{}
 }

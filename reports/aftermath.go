@@ -1,4 +1,4 @@
-package aftermath
+package reports
 
 import (
 	"encoding/json"
@@ -8,8 +8,8 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
-// Lines lists the findings of the run o that followed from f. For a finding in a dependency, it also says how to go on.
-func Lines(f outcome.Finding, o *outcome.Outcome) (lines []string) {
+// Aftermath lists the findings of the run o that followed from f. For a finding in a dependency, it also says how to go on.
+func Aftermath(f outcome.Finding, o *outcome.Outcome) (lines []string) {
 	if cause := f.Follows; cause.Rule != "" {
 		return []string{"It follows from: " + cause.Signature}
 	}

@@ -1,4 +1,4 @@
-package onapache
+package apache
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package frames
+package runner
 
 import (
 	"slices"
@@ -11,8 +11,8 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
-// Recorder records every packet of a built-in client, as raw clients do by themselves.
-type Recorder struct {
+// frameRecorder records every packet of a built-in client, as raw clients do by themselves.
+type frameRecorder struct {
 	net.Network
 	log     *history.Log
 	client  int
@@ -24,23 +24,23 @@ type Recorder struct {
 	answer  string   // on it
 }
 
-// NewRecorder wraps the network of a client. conns counts the connections of its machine.
-func NewRecorder(n net.Network, log *history.Log, client int, servers []net.Addr, conns *int, now func() clock.Instant) *Recorder {
-	return &Recorder{Network: n, log: log, client: client, servers: servers, conns: conns, now: now}
+// newFrameRecorder wraps the network of a client. conns counts the connections of its machine.
+func newFrameRecorder(n net.Network, log *history.Log, client int, servers []net.Addr, conns *int, now func() clock.Instant) *frameRecorder {
+	return &frameRecorder{Network: n, log: log, client: client, servers: servers, conns: conns, now: now}
 }
 
 // Watch returns the client in a form whose events the recorder sees.
-func (r *Recorder) Watch(client native.Member) native.Member { return recordedClient{client, r} }
+func (r *frameRecorder) Watch(client native.Member) native.Member { return recordedClient{client, r} }
 
 // Dial implements net.Network.
-func (r *Recorder) Dial(to net.Addr) net.Conn {
+func (r *frameRecorder) Dial(to net.Addr) net.Conn {
 	r.event(history.Op{Name: history.Dialing, Value: int64(slices.Index(r.servers, to) + 1), Version: int64(len(r.servers))})
 	r.dialed, r.probe, r.answer = to, r.Network.Dial(to), ""
 	return r.probe
 }
 
 // Send implements net.Network.
-func (r *Recorder) Send(c net.Conn, b []byte) bool {
+func (r *frameRecorder) Send(c net.Conn, b []byte) bool {
 	if c == r.probe {
 		r.event(history.Op{Name: history.ProbeAsked, Text: string(b)})
 	}
@@ -48,13 +48,13 @@ func (r *Recorder) Send(c net.Conn, b []byte) bool {
 }
 
 // Close implements net.Network.
-func (r *Recorder) Close(c net.Conn) {
+func (r *frameRecorder) Close(c net.Conn) {
 	r.see(net.Event{Kind: net.Closed, Conn: c})
 	r.Network.Close(c)
 }
 
 // see records what happens to a probe.
-func (r *Recorder) see(ev net.Event) {
+func (r *frameRecorder) see(ev net.Event) {
 	switch {
 	case ev.Conn != r.probe:
 	case ev.Kind == net.Connected:
@@ -68,15 +68,15 @@ func (r *Recorder) see(ev net.Event) {
 	}
 }
 
-func (r *Recorder) event(op history.Op) {
+func (r *frameRecorder) event(op history.Op) {
 	op.Client, op.Kind, op.Source = r.client, history.Event, history.FromClient
 	r.log.Return(r.log.Call(r.now(), op), r.now(), history.OK, nil)
 }
 
-// recordedClient shows a Recorder the events of its client.
+// recordedClient shows a frameRecorder the events of its client.
 type recordedClient struct {
 	native.Member
-	recorder *Recorder
+	recorder *frameRecorder
 }
 
 // NetEvent implements native.Member.
@@ -86,7 +86,7 @@ func (c recordedClient) NetEvent(now clock.Now, ev net.Event) {
 }
 
 // Tap returns the tap of the connection that was dialed last.
-func (r *Recorder) Tap() native.Tap {
+func (r *frameRecorder) Tap() native.Tap {
 	*r.conns++
 	r.probe = 0
 	return &frameTap{Tap: tap.New(r.log, r.client), log: r.log, frame: history.Frame{Client: r.client, Conn: *r.conns, Server: slices.Index(r.servers, r.dialed) + 1}}

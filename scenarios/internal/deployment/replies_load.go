@@ -1,4 +1,4 @@
-package replies
+package deployment
 
 import (
 	"net/netip"
@@ -12,10 +12,10 @@ import (
 // firstPackets is enough to see that most loads work, so a run that passes decodes no more.
 const firstPackets = 100
 
-// OnlyErrors reports whether it is certain that no request of some hosts has succeeded, and then returns those that got an
+// onlyErrorReplies reports whether it is certain that no request of some hosts has succeeded, and then returns those that got an
 // error. Logins and settings count only where nothing follows them. Hosts that accept connections or use UDP do more than
 // make requests, so nothing is certain of them.
-func OnlyErrors(c *capture.Capture, hosts []netip.Addr) (refused []Evidence, certain bool) {
+func onlyErrorReplies(c *capture.Capture, hosts []netip.Addr) (refused []replyEvidence, certain bool) {
 	if c.Omitted > 0 || beginsWell(protocol.Calls(packetsOf(c, hosts, firstPackets))) {
 		return nil, false
 	}
@@ -39,7 +39,7 @@ func OnlyErrors(c *capture.Capture, hosts []netip.Addr) (refused []Evidence, cer
 		if !e.Denies() {
 			return nil, false
 		}
-		if e.Verdict == Refused {
+		if e.Verdict == replyRefused {
 			refused = append(refused, e)
 		}
 	}
@@ -55,7 +55,7 @@ func beginsWell(calls []*protocol.Call) bool {
 		if !c.Decoded {
 			return c.Reply != nil || c == calls[0] && len(calls) > firstPackets/4
 		}
-		return isRequest(c) && w.settle(slices.Index(calls, c)).Verdict == Confirmed
+		return isRequest(c) && w.settle(slices.Index(calls, c)).Verdict == replyConfirmed
 	})
 }
 

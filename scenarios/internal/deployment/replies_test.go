@@ -1,4 +1,4 @@
-package replies
+package deployment
 
 import (
 	"fmt"
@@ -49,40 +49,40 @@ func redis(turns ...string) (encoded []string) {
 func TestWhatTheRepliesSayAboutAWrite(t *testing.T) {
 	queued := redis("MULTI", "+OK", "SADD s 1003", "+QUEUED")
 	for name, c := range map[string]struct {
-		want    Verdict
+		want    replyVerdict
 		traffic *capture.Capture
 	}{
-		"success":                      {Confirmed, traffic(post("/1003", "200"))},
-		"an error":                     {Refused, traffic(post("/1003", "503"))},
-		"no reply":                     {Unanswered, traffic(redis("SADD s 1003"))},
-		"a retry":                      {Confirmed, traffic(post("/1003", "503"), post("/1003", "200"))},
-		"a retry that meets its write": {Unclear, traffic(post("/1003", "504"), post("/1003", "409"))},
-		"a conflict":                   {Refused, traffic(post("/1003", "409"))},
-		"a read that verifies it":      {Confirmed, traffic(redis("SADD s 1003"), redis("SMEMBERS s", "*1\r\n+1003"))},
-		"another request fails":        {Confirmed, traffic(post("/1003", "200"), post("/10030", "404"))},
-		"another request succeeds":     {Refused, traffic(post("/login", "200"), post("/1003", "503"))},
-		"one of two copies fails":      {Unclear, traffic(post("/a/1003", "200"), post("/b/1003", "503"))},
-		"an encoded value":             {Refused, traffic(post("/MTAwMw", "503"))},
-		"an encoded value among more":  {Unclear, traffic(post("/MTAwMw", "200"), post("/log", "503"))},
-		"a login fails":                {Refused, traffic(redis("AUTH x", "-LOADING"))},
-		"a commit":                     {Confirmed, traffic(slices.Concat(queued, redis("EXEC", "*1\r\n:1")))},
-		"a commit fails":               {Refused, traffic(slices.Concat(queued, redis("EXEC", "-EXECABORT", "QUIT", "+OK")))},
-		"a commit without a reply":     {Unanswered, traffic(slices.Concat(queued, redis("EXEC")))},
-		"no reply is due":              {Unclear, traffic([]string{redis("CLIENT REPLY OFF")[0] + redis("SADD s 1003")[0]})},
-		"an unknown protocol too":      {Unclear, traffic(post("/1003", "503"), []string{"put 1003\n"})},
+		"success":                      {replyConfirmed, traffic(post("/1003", "200"))},
+		"an error":                     {replyRefused, traffic(post("/1003", "503"))},
+		"no reply":                     {replyMissing, traffic(redis("SADD s 1003"))},
+		"a retry":                      {replyConfirmed, traffic(post("/1003", "503"), post("/1003", "200"))},
+		"a retry that meets its write": {replyUnclear, traffic(post("/1003", "504"), post("/1003", "409"))},
+		"a conflict":                   {replyRefused, traffic(post("/1003", "409"))},
+		"a read that verifies it":      {replyConfirmed, traffic(redis("SADD s 1003"), redis("SMEMBERS s", "*1\r\n+1003"))},
+		"another request fails":        {replyConfirmed, traffic(post("/1003", "200"), post("/10030", "404"))},
+		"another request succeeds":     {replyRefused, traffic(post("/login", "200"), post("/1003", "503"))},
+		"one of two copies fails":      {replyUnclear, traffic(post("/a/1003", "200"), post("/b/1003", "503"))},
+		"an encoded value":             {replyRefused, traffic(post("/MTAwMw", "503"))},
+		"an encoded value among more":  {replyUnclear, traffic(post("/MTAwMw", "200"), post("/log", "503"))},
+		"a login fails":                {replyRefused, traffic(redis("AUTH x", "-LOADING"))},
+		"a commit":                     {replyConfirmed, traffic(slices.Concat(queued, redis("EXEC", "*1\r\n:1")))},
+		"a commit fails":               {replyRefused, traffic(slices.Concat(queued, redis("EXEC", "-EXECABORT", "QUIT", "+OK")))},
+		"a commit without a reply":     {replyMissing, traffic(slices.Concat(queued, redis("EXEC")))},
+		"no reply is due":              {replyUnclear, traffic([]string{redis("CLIENT REPLY OFF")[0] + redis("SADD s 1003")[0]})},
+		"an unknown protocol too":      {replyUnclear, traffic(post("/1003", "503"), []string{"put 1003\n"})},
 	} {
-		assert.Equal(t, c.want, ClientAt(c.traffic, client.Addr()).Write("1003", 0, 1000).Verdict, name)
+		assert.Equal(t, c.want, trafficOfClient(c.traffic, client.Addr()).Write("1003", 0, 1000).Verdict, name)
 	}
 }
 
 func TestOnlyWhatTheClientHadSeenCounts(t *testing.T) {
 	c := traffic(post("/1003", "200"))
-	write := func() Evidence { return ClientAt(c, client.Addr()).Write("1003", 0, 20) }
+	write := func() replyEvidence { return trafficOfClient(c, client.Addr()).Write("1003", 0, 20) }
 	assert.Equal(t, []string{"to db1: POST /1003", "from db1: (no reply)"}, write().Lines())
 	c.Hosts[0].Secret = true
 	assert.NotContains(t, strings.Join(write().Lines(), ""), "1003")
 	c.Omitted = 1
-	assert.Equal(t, Unclear, write().Verdict, "an earlier attempt may be missing")
+	assert.Equal(t, replyUnclear, write().Verdict, "an earlier attempt may be missing")
 }
 
 func TestALoadThatGetsOnlyErrors(t *testing.T) {
@@ -98,7 +98,7 @@ func TestALoadThatGetsOnlyErrors(t *testing.T) {
 		"a setting fails":      {0, traffic(redis("CLIENT SETINFO", "-ERR", "INFO", "+up"))},
 		"an unknown protocol":  {0, traffic(post("/x", "404"), []string{"put 1\n"})},
 	} {
-		refused, certain := OnlyErrors(c.traffic, []netip.Addr{client.Addr()})
+		refused, certain := onlyErrorReplies(c.traffic, []netip.Addr{client.Addr()})
 		assert.Len(t, refused, c.errors, name)
 		assert.Equal(t, c.errors > 0, certain, name)
 	}
