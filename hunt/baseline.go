@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 )
 
 func (c *Config) beginStep(step string) {
@@ -29,4 +30,15 @@ func Baseline(pool *worker.Pool, s *scenarios.Scenario, seed uint64) (*scenarios
 	plan := trial.WithoutFaults(s.Draw(seed))
 	out, err := runnerOf(context.Background(), pool).Outcome(trial.ProfileOf(s).Trial(trial.Baseline, plan, trial.History))
 	return plan, out, err
+}
+
+// RunSeed makes the runs that a hunt makes for the seed of a trial.
+func (c *Config) RunSeed(s *scenarios.Scenario, first trial.Trial) (seedRun, error) {
+	first.Of = trial.ProfileOf(s)
+	r, err := newSeeds(c, runnerOf(context.Background(), c.Pool)).run(job{first: first})
+	run := seedRun{Outcome: r.Outcome, Plan: r.Plan, Runs: 1 + r.Further, Nth: 1 + r.Further, Pattern: r.Pattern}
+	if r.Pattern == patterns.Simple {
+		run.Nth = 1
+	}
+	return run, err
 }

@@ -1,11 +1,13 @@
 package hunt
 
 import (
+	"context"
 	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/codecov"
+	"github.com/zoobreak/zoobreak/hunt/internal/lab"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -113,4 +115,11 @@ type Listener struct {
 	Seen      func(Found)              // a run is the first to show a finding; its Plan is nil if that could not be drawn
 	Undecided func(*outcome.Outcome)   // the first run without a verdict
 	Shrinking func(reports.ShrinkStep) // see Triager.Progress
+}
+
+func runnerOf(ctx context.Context, pool *worker.Pool) *lab.Runner {
+	if pool == nil { // a caller needs none for work without runs, such as PlanOf without guests
+		return lab.New(nil).Runner(ctx)
+	}
+	return pool.Lab.Runner(ctx)
 }

@@ -92,7 +92,7 @@ func TestAFixThatAvoidsThePreconditionHasNotDrifted(t *testing.T) {
 		}
 		answers := &savedAnswers{plan: r.Plan.Compact(), exact: run, near: run, again: run}
 		g := newRegression(r.Plan, r.record(), r.Neighbors, neighbors.Options{When: neighbors.IfSaved, Effort: neighbors.OfShortTest})
-		x, err := g.on(lab.New(foreign{answers}).Runner(t.Context()), trial.Trial{}).check()
+		x, err := g.on(lab.New(answers).Runner(t.Context()), trial.Trial{}).check()
 		require.NoError(t, err)
 		assert.Equal(t, c.want, x.State, "%s, %s: %s", c.rule, c.steps, x.Says)
 	}

@@ -3,11 +3,10 @@ package hunt
 import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/trial"
-	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
 // RecordOf returns what a hunt keeps of the run of a seed.
 func RecordOf(s *scenarios.Scenario, seed uint64, out *outcome.Outcome) Run {
-	return recordOf(job{first: trial.Trial{Of: trial.ProfileOf(s)}, seed: scenarios.Seed{Root: seed}}, worker.Answer{Outcome: out})
+	return recordOf(job{first: trial.Trial{Of: trial.ProfileOf(s)}, seed: scenarios.Seed{Root: seed}}, trial.Answer{Outcome: out})
 }

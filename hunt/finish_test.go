@@ -8,13 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/hunt/internal/lab"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 )
 
-func planOfOrder(t *testing.T, o lab.Order) (p *scenarios.Plan) {
+func planOfOrder(t *testing.T, o trial.Order) (p *scenarios.Plan) {
 	require.NoError(t, json.Unmarshal(o.Plan, &p))
 	return p
 }
@@ -24,7 +23,7 @@ func TestAFindingIsCompleteBeforeTheNextSeedBegins(t *testing.T) {
 	s := script{Kind: "in Go", Bugs: bugs, Seeds: 3, Workers: 1, KeepGoing: true}
 	whole := s.play("", 0)
 	require.Len(t, whole.found, 3)
-	shrinksLast := func(o lab.Order) bool { return o.Purpose == trial.Shrink && planOfOrder(t, o).Seed == "3" }
+	shrinksLast := func(o trial.Order) bool { return o.Purpose == trial.Shrink && planOfOrder(t, o).Seed == "3" }
 
 	stopped := s.play(overdue, 1+slices.IndexFunc(whole.workers.orders, shrinksLast))
 	require.NoError(t, stopped.err)

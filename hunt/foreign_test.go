@@ -51,7 +51,7 @@ func TestTheStateOfAPlanOfAnotherArchitecture(t *testing.T) {
 			g := newRegression(r.Plan, r.record(), r.Neighbors, neighbors.Options{When: c.when, Effort: neighbors.OfShortTest})
 			require.False(t, g.edited, "the architecture is no part of the sum")
 			answers := &savedAnswers{plan: r.Plan.Compact(), exact: c.exact, near: c.near, again: c.near}
-			x, err := g.on(lab.New(foreign{answers}).Runner(t.Context()), trial.Trial{}).check()
+			x, err := g.on(lab.New(answers).Runner(t.Context()), trial.Trial{}).check()
 			require.NoError(t, err)
 			require.Equal(t, c.state, x.State, x.Says)
 			require.Contains(t, x.Says, c.says)

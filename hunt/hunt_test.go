@@ -40,8 +40,7 @@ func TestMain(m *testing.M) {
 }
 
 func find(name string) (*scenarios.Scenario, error) {
-	for _, s := range []*scenarios.Scenario{servers(), drifter(), hanger(), idler(), blind(), sighted(), idle(), brief(), crasher(), creator(true), creator(false),
-		expectsExpiry(5 * time.Second), expectsExpiry(15 * time.Second)} {
+	for _, s := range []*scenarios.Scenario{servers(), drifter(), hanger(), idler(), blind(), sighted(), idle(), brief(), crasher(), creator(true), creator(false)} {
 		if s.Name == name {
 			return s, nil
 		}

@@ -236,7 +236,7 @@ func (j *Journal) loadInputs() error {
 
 func (j *Journal) saveInputs() error {
 	if j.pool != nil {
-		j.inputs.Add(readBy(j.pool), j.opened)
+		j.inputs.Add(j.pool.Inputs(), j.opened)
 	}
 	return WriteFile(j.inputsFile(), encode(j.inputs))
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/card"
 	"github.com/zoobreak/zoobreak/hunt/coverage"
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -24,7 +24,7 @@ func twelve(accept []string, change func(*hunt.Run)) *reports.Campaign {
 		x := hunt.Run{
 			Scenario: "servers", Seed: scenarios.Seed{Root: n}, Verdict: outcome.Pass, Hardest: card.Pause, WallNS: int64(n), By: []string{"guided", ""}[n%2],
 			Examined: map[string]int{"durability": 1}, Marks: map[string]int{"odd": int(n % 2)}, States: []uint64{min(n, 3)},
-			Strikes: []coverage.Strike{{Kind: "kill", Phase: coverage.Establishing}}, Cost: worker.Cost{Records: 100 << (n % 2), Checks: 5, Second: 7},
+			Strikes: []coverage.Strike{{Kind: "kill", Phase: coverage.Establishing}}, Cost: trial.Cost{Records: 100 << (n % 2), Checks: 5, Second: 7},
 			Outages: []recovery.Outage{{Cause: recovery.Crash, Leader: 256e6, Commit: 512e6}},
 		}
 		change(&x)

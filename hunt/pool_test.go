@@ -12,7 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/search"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -34,11 +34,15 @@ func TestRecursReturnsTheErrorOfItsContext(t *testing.T) {
 // cancelingRunner ends the search during its first run.
 type cancelingRunner struct{ cancel context.CancelFunc }
 
-func (cancelingRunner) Size() int { return 1 }
+func (cancelingRunner) Size() int          { return 1 }
+func (cancelingRunner) Abort()             {}
+func (cancelingRunner) Aborted() bool      { return false }
+func (cancelingRunner) Audits() bool       { return false }
+func (cancelingRunner) Notices() io.Writer { return io.Discard }
 
-func (r cancelingRunner) Ask(worker.Request) (worker.Answer, error) {
+func (r cancelingRunner) Carry(trial.Order) (trial.Result, error) {
 	r.cancel()
-	return worker.Answer{Outcome: &outcome.Outcome{}}, nil
+	return trial.Result{Answer: trial.Answer{Outcome: &outcome.Outcome{}}}, nil
 }
 
 func TestACanceledSearchOfRealProcessesIsNoError(t *testing.T) {
@@ -48,7 +52,7 @@ func TestACanceledSearchOfRealProcessesIsNoError(t *testing.T) {
 	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	require.NoError(t, hunt.Search(ctx, cancelingRunner{cancel}, strategy, nil, func(search.Try, worker.Answer) bool {
+	require.NoError(t, hunt.Search(ctx, cancelingRunner{cancel}, strategy, nil, func(search.Try, trial.Answer) bool {
 		t.Error("the interrupt may have reached the processes of that run")
 		return true
 	}))
@@ -58,7 +62,7 @@ func TestAnAuditQuotesTheFindingsThatDiffer(t *testing.T) {
 	pool, name := newPool(t, 1), servers().Name
 	pool.Notices = io.Discard
 	reused := &outcome.Outcome{Checks: []outcome.Check{{Findings: []outcome.Finding{{Signature: "one-holder: overlap"}}}}}
-	_, err := pool.Audit(worker.Request{Scenario: name, Seed: scenarios.Seed{Root: 1}}, reused)
+	_, err := pool.Lab.Runner(t.Context()).Audit(trial.New(name, trial.Source{Seed: scenarios.Seed{Root: 1}}, 0), reused)
 	require.NoError(t, err)
-	require.Contains(t, pool.Isolation(name).Reason, `("one-holder: overlap", then no finding)`)
+	require.Contains(t, pool.Lab.Isolation(name).Reason, `("one-holder: overlap", then no finding)`)
 }

@@ -2,6 +2,7 @@ package hunt
 
 import (
 	"bytes"
+	"io"
 	"os"
 	"path/filepath"
 	"testing"
@@ -13,7 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/internal/lab"
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
 	"github.com/zoobreak/zoobreak/hunt/trial"
-	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -34,16 +34,20 @@ type savedAnswers struct {
 	exact, near, again outcome.Outcome
 }
 
-func (*savedAnswers) Size() int { return 1 }
+func (*savedAnswers) Size() int          { return 1 }
+func (*savedAnswers) Abort()             {}
+func (*savedAnswers) Aborted() bool      { return false }
+func (*savedAnswers) Audits() bool       { return false }
+func (*savedAnswers) Notices() io.Writer { return io.Discard }
 
-func (a *savedAnswers) Ask(q worker.Request) (worker.Answer, error) {
+func (a *savedAnswers) Carry(q trial.Order) (trial.Result, error) {
 	out := a.near
 	if bytes.Equal(q.Plan, a.plan) {
 		out = a.exact
 	} else if q.Fresh {
 		out = a.again
 	}
-	return worker.Answer{Outcome: &out}, nil
+	return trial.Result{Answer: trial.Answer{Outcome: &out}}, nil
 }
 
 func TestTheStateOfASavedPlan(t *testing.T) {
@@ -101,7 +105,7 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 			if c.change != nil {
 				c.change(g)
 			}
-			x, err := g.on(lab.New(foreign{answers}).Runner(t.Context()), trial.Trial{}).check()
+			x, err := g.on(lab.New(answers).Runner(t.Context()), trial.Trial{}).check()
 			require.NoError(t, err)
 			require.Equal(t, c.state, x.State, x.Says)
 			require.Contains(t, x.Says, c.says)

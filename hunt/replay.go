@@ -2,11 +2,14 @@ package hunt
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"runtime"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
+	"github.com/zoobreak/zoobreak/hunt/trial"
+	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -70,4 +73,16 @@ func runtimeName(tier string) string {
 		return "zoobreak test (--tier B)"
 	}
 	return "--tier " + tier
+}
+
+// Replay runs a saved plan in a new process, and keeps some evidence of the run. Record is what the plan showed, or nil.
+//
+// Another engine, Go release or tier turns the same plan into a slightly different run. A finding from one of those is
+// judged by its signature, and if the plan does not show that, its timing variants are tried.
+//
+// A plan of real processes whose faults no longer do what they did is never a pass.
+func Replay(ctx context.Context, pool *worker.Pool, p *scenarios.Plan, record *Record, keep trial.Evidence) (Replayed, error) {
+	g := newRegression(p, record, nil, neighbors.Options{When: neighbors.IfDrifted, Effort: neighbors.OfShortTest})
+	c, err := g.on(runnerOf(ctx, pool), trial.Trial{Fresh: true, Keep: keep}).check()
+	return c.Replayed, err
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/coverage"
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
 	"github.com/zoobreak/zoobreak/hunt/trial"
-	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -143,7 +142,7 @@ type Run struct {
 	By      string            `json:"by,omitempty"` // the strategy that asked for it
 	Strikes []coverage.Strike `json:"strikes,omitempty"`
 	States  []uint64          `json:"states,omitempty"` // of a sample of the runs
-	Cost    worker.Cost       `json:"cost,omitzero"`
+	Cost    trial.Cost        `json:"cost,omitzero"`
 }
 
 // accepted is the verdict of a run that breaks nothing but accepted rules.

@@ -121,7 +121,7 @@ type scriptedWorkers struct {
 	ctx    *scriptedContext
 
 	mu      sync.Mutex
-	orders  []lab.Order
+	orders  []trial.Order
 	stopped error
 	// shown has the signatures of the seeds' runs that were complete before the mishap. With one worker a run is, once a trial
 	// begins that is not its audit.
@@ -134,7 +134,7 @@ func (*scriptedWorkers) Aborted() bool      { return false }
 func (*scriptedWorkers) Audits() bool       { return true }
 func (*scriptedWorkers) Notices() io.Writer { return io.Discard }
 
-func (w *scriptedWorkers) Carry(o lab.Order) (x trial.Result, err error) {
+func (w *scriptedWorkers) Carry(o trial.Order) (x trial.Result, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.stopped != nil {
@@ -156,7 +156,7 @@ func (w *scriptedWorkers) Carry(o lab.Order) (x trial.Result, err error) {
 	return x, err
 }
 
-func (w *scriptedWorkers) suffer(o lab.Order, x trial.Result, err error) (trial.Result, error) {
+func (w *scriptedWorkers) suffer(o trial.Order, x trial.Result, err error) (trial.Result, error) {
 	switch w.mishap {
 	case canceled:
 		w.ctx.end(context.Canceled)
@@ -179,7 +179,7 @@ func (w *scriptedWorkers) suffer(o lab.Order, x trial.Result, err error) (trial.
 	return x, err
 }
 
-func (w *scriptedWorkers) answer(o lab.Order) (x trial.Result, err error) {
+func (w *scriptedWorkers) answer(o trial.Order) (x trial.Result, err error) {
 	var p *scenarios.Plan
 	switch {
 	case o.Try != nil:
@@ -201,9 +201,9 @@ func (w *scriptedWorkers) answer(o lab.Order) (x trial.Result, err error) {
 	return x, err
 }
 
-func (w *scriptedWorkers) outcomeOf(o lab.Order, p *scenarios.Plan) *outcome.Outcome {
+func (w *scriptedWorkers) outcomeOf(o trial.Order, p *scenarios.Plan) *outcome.Outcome {
 	check := outcome.Check{Name: "scripted", Examined: 1}
-	isRepeat := func(o lab.Order) bool { return o.Purpose == trial.Repeat }
+	isRepeat := func(o trial.Order) bool { return o.Purpose == trial.Repeat }
 	isFirstRepeat := slices.IndexFunc(w.orders, isRepeat) == len(w.orders)-1
 	exact := o.Of.Exact
 	for _, b := range w.Bugs {

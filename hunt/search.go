@@ -5,9 +5,11 @@ import (
 	"context"
 	"fmt"
 	"iter"
+	"math"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/hunt/internal/lab"
 	"github.com/zoobreak/zoobreak/hunt/search"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 )
@@ -92,4 +94,21 @@ func points(trace []TraceEvent) (all []search.Point) {
 		}
 	}
 	return all
+}
+
+// Search runs what a strategy asks for, with bugs switched on in the servers, until take says that it is enough. Take gets
+// the outcomes in the order of the tries.
+func Search(ctx context.Context, workers lab.Workers, strategy search.Strategy, bugs []string, take func(search.Try, trial.Answer) (enough bool)) error {
+	h := newHunt(Config{Bugs: bugs}, lab.New(workers).Runner(ctx))
+	prepare := func(j *job) { j.first.Of = trial.ProfileOf(j.try.Scenario) }
+	w := h.workOf(strategy, math.MaxUint64, prepare, func(j job, r seedResult) (bool, error) { return take(j.try, r.Answer), nil })
+	w.keepsAll = true
+	w.run = func(j job) (seedResult, error) {
+		x, err := h.runner.Run(j.first.For(trial.Search))
+		if j.first.Of.Processes && ctx.Err() != nil && trial.HaltOf(err) == trial.Interrupted { // the caller has ended the search
+			err = errDropped
+		}
+		return seedResult{judgedRun: judgedRun{Answer: x.Answer}}, err
+	}
+	return h.execute(w)
 }

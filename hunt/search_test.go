@@ -9,7 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/search"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -21,7 +21,7 @@ func TestASearchIsTheSameOnAnyNumberOfWorkers(t *testing.T) {
 		strategy, err := search.New(search.Portfolio, only(servers()), 1)
 		require.NoError(t, err)
 		crashes := 0
-		err = hunt.Search(context.Background(), newPool(t, workers), strategy, nil, func(x search.Try, a worker.Answer) bool {
+		err = hunt.Search(context.Background(), newPool(t, workers).Lab.Workers, strategy, nil, func(x search.Try, a trial.Answer) bool {
 			all = append(all, x.By+" "+a.Outcome.Digest)
 			require.NotEmpty(t, a.States)
 			require.Positive(t, a.CPU)
@@ -43,7 +43,7 @@ func TestASearchKeepsTheBugsOfItsScenario(t *testing.T) {
 	s.Fix = func(p *scenarios.Plan) { p.Bugs = []string{"ack-before-sync"} }
 	strategy, err := search.New(search.Guided, only(s), 1)
 	require.NoError(t, err)
-	require.NoError(t, hunt.Search(t.Context(), newPool(t, 2), strategy, []string{"syncs-not-woken"}, func(x search.Try, a worker.Answer) bool {
+	require.NoError(t, hunt.Search(t.Context(), newPool(t, 2).Lab.Workers, strategy, []string{"syncs-not-woken"}, func(x search.Try, a trial.Answer) bool {
 		require.Equal(t, []string{"ack-before-sync", "syncs-not-woken"}, x.Plan.Bugs)
 		require.NotEmpty(t, a.Outcome.Findings())
 		runs++

@@ -17,7 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/search"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -133,7 +133,7 @@ func TestASeedHasTheSameRunsAndVerdictWhereverItRuns(t *testing.T) {
 
 	for seed, want := range whole {
 		c := &hunt.Config{Pool: one, KeepGoing: true}
-		run, err := c.RunSeed(reporters[name].scenario(name), worker.Request{Scenario: name, Seed: scenarios.Seed{Root: seed}})
+		run, err := c.RunSeed(reporters[name].scenario(name), trial.New(name, trial.Source{Seed: scenarios.Seed{Root: seed}}, 0))
 		require.NoError(t, err)
 		assert.Equal(t, want.verdict, run.Outcome.Verdict, "seed %d alone", seed)
 		assert.Equal(t, want.further+1, run.Runs, "seed %d alone", seed)
@@ -176,7 +176,7 @@ func TestASeedThatHasFailedGetsItsOtherRunsIfTheHuntKeepsGoing(t *testing.T) {
 	pool, runs := newPool(t, 1), map[bool]int{}
 	for _, keepGoing := range []bool{false, true} {
 		c := &hunt.Config{Pool: pool, KeepGoing: keepGoing}
-		run, err := c.RunSeed(reporters[name].scenario(name), worker.Request{Scenario: name, Seed: scenarios.Seed{Root: 6}})
+		run, err := c.RunSeed(reporters[name].scenario(name), trial.New(name, trial.Source{Seed: scenarios.Seed{Root: 6}}, 0))
 		require.NoError(t, err)
 		assert.Equal(t, "lost-last-writes", run.Pattern, "the first failure stands for the seed")
 		runs[keepGoing] = run.Runs
@@ -211,19 +211,4 @@ func TestAPlanAimsOnlyAtClassesThatWereObserved(t *testing.T) {
 	}
 	assert.True(t, selectors["#1"] && selectors["#3"], selectors)
 	assert.False(t, selectors["#4"], "the program has two creates and a setData")
-}
-
-func TestAWorkerStillOffersTheFurtherPlansOfASeed(t *testing.T) {
-	pool := newPool(t, 1)
-	q := worker.Request{Scenario: "careful", Seed: scenarios.Seed{Root: 6}, Sample: true, SecondPlan: true}
-	a, err := pool.Ask(q)
-	require.NoError(t, err)
-	var late int
-	for _, q.Plan = range a.PropertyPlans {
-		q.SecondPlan = false
-		further, err := pool.Ask(q)
-		require.NoError(t, err)
-		late += len(further.PropertyPlans)
-	}
-	assert.Equal(t, 3, late)
 }

@@ -8,14 +8,14 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/declared"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 func TestAnAssertionThatHoldsOnlyInAFurtherRunHasHeld(t *testing.T) {
 	run := func(held int) judgedRun {
 		assertions := []outcome.Assertion{{Kind: outcome.Sometimes, Name: "it gives up", True: held, False: 1}}
 		out := &outcome.Outcome{Verdict: outcome.Pass, Declared: outcome.Declared{{Role: "worker", Assertions: assertions}}}
-		return judgedRun{Answer: worker.Answer{Outcome: out}}
+		return judgedRun{Answer: trial.Answer{Outcome: out}}
 	}
 	var c Config
 	require.Len(t, c.merge([]judgedRun{run(0), run(0)}).Outcome.Declared.NeverHeld(), 1)
@@ -25,7 +25,7 @@ func TestAnAssertionThatHoldsOnlyInAFurtherRunHasHeld(t *testing.T) {
 func TestAFurtherRunWithFaultsCanCompleteARecipe(t *testing.T) {
 	run := func(fired int, n recorded.Recipes) judgedRun {
 		out := &outcome.Outcome{Verdict: outcome.Pass, Recipes: &n, Faults: []outcome.FaultCount{{Pattern: "reconnects", Fired: fired}}}
-		return judgedRun{Answer: worker.Answer{Outcome: out}}
+		return judgedRun{Answer: trial.Answer{Outcome: out}}
 	}
 	incomplete := func(runs ...judgedRun) []string { return declared.Incomplete(new(Config).merge(runs).Outcome.Recipes) }
 	waited, acquired := recorded.Recipes{Attempts: 2}, recorded.Recipes{Attempts: 1, Acquisitions: 1}

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -42,7 +43,7 @@ func TestASoakCountsWhatSpeaksAgainstIt(t *testing.T) {
 	require.Zero(t, fails.Mismatches, "two fresh processes drift alike")
 
 	fresh, used := newPool(t, 1), newPool(t, 1)
-	_, err := used.Run(worker.Request{Scenario: "drifter", Seed: scenarios.Seed{Root: 1}})
+	_, err := used.Run(trial.New("drifter", trial.Source{Seed: scenarios.Seed{Root: 1}}, 0))
 	require.NoError(t, err)
 	drifts, err := hunt.Soak(context.Background(), drifter(), 1, 3, [2]*worker.Pool{fresh, used}, hunt.Config{})
 	require.NoError(t, err)

@@ -9,7 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/coverage"
 	"github.com/zoobreak/zoobreak/hunt/search"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -111,7 +111,7 @@ func (s *Survey) addStates(all []uint64) {
 }
 
 // addCost keeps four sums for each doubling of the length.
-func (s *Survey) addCost(x worker.Cost) {
+func (s *Survey) addCost(x trial.Cost) {
 	if x.Records <= 0 {
 		return
 	}

@@ -154,9 +154,9 @@ func (h *goTest) huntWith(ctx context.Context, c hunt.Config) (hunt.Summary, []h
 			stop()
 		}
 	}
-	reusing := h.pool.Isolation(h.scenario.Name) == nil
+	reusing := h.pool.Lab.Isolation(h.scenario.Name) == nil
 	summary, found, err := hunt.Hunt(ctx, c)
-	isolation := h.pool.Isolation(h.scenario.Name)
+	isolation := h.pool.Lab.Isolation(h.scenario.Name)
 	if reusing && isolation != nil && isolation.Unaudited > 0 && len(found) == 0 && err == nil && ctx.Err() == nil && c.For == 0 {
 		summary, found, err = hunt.Hunt(ctx, c)
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/reportdir"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -74,7 +74,7 @@ func (h *goTest) hasPlan() bool { return *planFlag != "" || inlineFor(h.t.Name()
 // It prints their paths, because the log of a test that passes is shown only under -v.
 func (h *goTest) reportRun() {
 	h.t.Helper()
-	o, err := h.pool.RunFresh(h.requestToReport())
+	o, err := h.pool.RunFresh(h.trialToReport())
 	refuse(h.t, "report", err)
 	root, err := filepath.Abs(out(h.t))
 	refuse(h.t, "report", err)
@@ -92,9 +92,9 @@ func (h *goTest) reportRun() {
 	}
 }
 
-func (h *goTest) requestToReport() worker.Request {
+func (h *goTest) trialToReport() trial.Trial {
 	h.t.Helper()
-	q := worker.Request{Scenario: h.scenario.Name, History: true, CallSites: true}
+	q := trial.New(h.scenario.Name, trial.Source{}, trial.History|trial.CallSites)
 	if h.hasPlan() {
 		q.Plan = h.planToLookAt().JSON()
 		return q
@@ -109,7 +109,7 @@ func (h *goTest) planOfSeed() *scenarios.Plan {
 	seed, err := scenarios.ParseSeed(*seedFlag)
 	refuse(h.t, "seed", err)
 	c := &hunt.Config{Pool: h.pool, Accept: h.test.Patterns(), Wanted: string(h.test.Expect)}
-	run, err := c.RunSeed(h.scenario, worker.Request{Scenario: h.scenario.Name, Seed: seed, Schedule: schedule(h.t)})
+	run, err := c.RunSeed(h.scenario, trial.New(h.scenario.Name, trial.Source{Seed: seed, Schedule: schedule(h.t)}, 0))
 	if err == nil && run.Plan == nil {
 		run.Plan, err = h.scenario.DrawSeed(seed)
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -118,7 +118,7 @@ func (h *goTest) dialsIn(next *secondHunt, seed scenarios.Seed) bool {
 	plan.Faults, plan.Lasting = nil, nil // a dial that a fault holds up leaves no fact
 	pool := newPool(1, command(h.t.Name(), next.flags()...))
 	defer pool.Close()
-	o, err := pool.RunFresh(worker.Request{Scenario: h.scenario.Name, Plan: plan.JSON(), History: true})
+	o, err := pool.RunFresh(trial.New(h.scenario.Name, trial.Source{Plan: plan.JSON()}, trial.History))
 	if err != nil || o.Setup != nil || o.History == nil {
 		return false
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -51,7 +51,9 @@ func (r *recorded) checkSaved(c *cobra.Command, models []string) error {
 		return r.checkWithoutScenario(c, err)
 	}
 	defer test.pool.Close()
-	o, err := test.pool.Run(worker.Request{Scenario: test.scenario.Name, Plan: test.plan.JSON(), Saved: r.saved})
+	t := trial.New(test.scenario.Name, trial.Source{Plan: test.plan.JSON()}, 0)
+	t.Saved = r.saved
+	o, err := test.pool.Run(t)
 	if err != nil {
 		return internal(err)
 	}

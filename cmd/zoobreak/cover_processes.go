@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -66,9 +67,9 @@ func (f huntFlags) huntAndCover(ctx context.Context, cfg hunt.Config, announce f
 	if err != nil || ctx.Err() != nil || summary.Findings > 0 {
 		return summary, found, err
 	}
-	var runs []worker.Request
+	var runs []trial.Trial
 	for _, t := range recorded() {
-		runs = append(runs, worker.Request{Scenario: t.Of.Name, Seed: t.Seed, Plan: t.Plan, Sample: true})
+		runs = append(runs, trial.New(t.Of.Name, trial.Source{Seed: t.Seed, Plan: t.Plan}, trial.Sample))
 	}
 	announce(fmt.Sprintf("repeating %s to measure their coverage", count(len(runs), "run")))
 	results, err := f.measure(ctx, cfg.Scenarios, runs)
@@ -82,7 +83,7 @@ func (f huntFlags) huntAndCover(ctx context.Context, cfg hunt.Config, announce f
 	return summary, found, nil
 }
 
-func (f huntFlags) measure(ctx context.Context, hunted []*scenarios.Scenario, runs []worker.Request) ([]cover.Result, error) {
+func (f huntFlags) measure(ctx context.Context, hunted []*scenarios.Scenario, runs []trial.Trial) ([]cover.Result, error) {
 	target, name := f.coverTarget(hunted)
 	dir := filepath.Join(f.out, coverageFolder)
 	if err := hunt.MakeOut(f.out); err != nil {
@@ -123,7 +124,7 @@ func (f huntFlags) coverTarget(hunted []*scenarios.Scenario) (t cover.Target, na
 }
 
 // repeatRuns returns when the workers have ended, and so have written all their data.
-func repeatRuns(ctx context.Context, runs []worker.Request, workers int, env string) error {
+func repeatRuns(ctx context.Context, runs []trial.Trial, workers int, env string) error {
 	pool, err := newPool(workers, env)
 	if err != nil {
 		return err
@@ -131,7 +132,7 @@ func repeatRuns(ctx context.Context, runs []worker.Request, workers int, env str
 	defer pool.Close()
 	defer context.AfterFunc(ctx, pool.Interrupt)()
 	pool.NoAudits = true
-	queue := make(chan worker.Request, len(runs))
+	queue := make(chan trial.Trial, len(runs))
 	for _, q := range runs {
 		queue <- q
 	}
@@ -153,7 +154,7 @@ func repeatRuns(ctx context.Context, runs []worker.Request, workers int, env str
 }
 
 // repeatRun ignores the verdict. But a program that cannot start with the tools would seem to reach nothing.
-func repeatRun(pool *worker.Pool, q worker.Request) error {
+func repeatRun(pool *worker.Pool, q trial.Trial) error {
 	out, err := pool.Run(q)
 	if err == nil && out.Setup != nil {
 		return fmt.Errorf("a measured run cannot start: %s", out.Setup.What())

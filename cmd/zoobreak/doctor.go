@@ -10,7 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/divergence"
@@ -138,20 +138,20 @@ func (d *examiner) choose(args []string) (chosen []*scenarios.Scenario, err erro
 }
 
 // requests are the runs to compare: those of the plan, or else those of the seeds.
-func (d *examiner) requests(s *scenarios.Scenario, seeds scenarios.Seeds) iter.Seq[worker.Request] {
+func (d *examiner) requests(s *scenarios.Scenario, seeds scenarios.Seeds) iter.Seq[trial.Trial] {
 	if d.plan != nil {
-		return slices.Values(slices.Repeat([]worker.Request{{Scenario: s.Name, Plan: d.plan.Compact()}}, planRuns))
+		return slices.Values(slices.Repeat([]trial.Trial{trial.New(s.Name, trial.Source{Plan: d.plan.Compact()}, 0)}, planRuns))
 	}
-	return func(yield func(worker.Request) bool) {
+	return func(yield func(trial.Trial) bool) {
 		for seed := range seeds.All() {
-			if !yield(worker.Request{Scenario: s.Name, Seed: seed}) {
+			if !yield(trial.New(s.Name, trial.Source{Seed: seed}, 0)) {
 				return
 			}
 		}
 	}
 }
 
-func (d *examiner) examine(s *scenarios.Scenario, requests iter.Seq[worker.Request]) (doctorLine, error) {
+func (d *examiner) examine(s *scenarios.Scenario, requests iter.Seq[trial.Trial]) (doctorLine, error) {
 	line := doctorLine{Type: "doctor", Scenario: s.Name, Exact: s.Exact(), Ways: d.names()}
 	restored := func() int { return d.ways[restoringWay].pool.Starts().Restored }
 	before := restored()
@@ -190,18 +190,18 @@ func whyNotRun(o *outcome.Outcome) string {
 }
 
 // locate shows where the runs of the first way and of another differ. They may not differ again.
-func (d *examiner) locate(s *scenarios.Scenario, q worker.Request, seed string, odd int) error {
+func (d *examiner) locate(s *scenarios.Scenario, q trial.Trial, seed string, odd int) error {
 	if asJSON(d.c) {
 		return nil
 	}
 	in := func(w way) divergence.Run {
 		return func(look divergence.Window) (*outcome.Outcome, error) {
-			q.Look, q.History = &look, true
+			q.Look, q.Keep = &look, q.Keep|trial.History
 			return w.run(s, q)
 		}
 	}
 	out := d.c.OutOrStdout()
-	printable.Fprintf(out, "%s, seed %s, run 1 %s and run 2 %s: ", q.Scenario, seed, d.ways[0].name, d.ways[odd].name)
+	printable.Fprintf(out, "%s, seed %s, run 1 %s and run 2 %s: ", q.Of.Name, seed, d.ways[0].name, d.ways[odd].name)
 	return divergence.Explain(printable.NewWriter(out), in(d.ways[0]), in(d.ways[odd]))
 }
 

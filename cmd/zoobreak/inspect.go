@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/hunt"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/inspect"
 )
@@ -50,7 +50,7 @@ func findingOfPlan(c *cobra.Command, path string) (f reports.Finding, err error)
 		return f, err
 	}
 	defer s.pool.Close()
-	x, err := s.replay(c, worker.Request{History: true, Trace: true})
+	x, err := s.replay(c, trial.History|trial.Trace)
 	if err != nil {
 		return f, err
 	}

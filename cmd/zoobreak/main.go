@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
@@ -38,7 +39,7 @@ func internal(err error) error {
 	if err == nil {
 		return nil
 	}
-	var refused *worker.RefusedError
+	var refused *trial.RefusedError
 	if errors.As(err, &refused) {
 		return exit{exitUsage, printable.Line(refused.Why)}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/play/web"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
@@ -88,7 +89,7 @@ func (p *player) program() play.Program {
 }
 
 func (p *player) run(plan *scenarios.Plan) (*outcome.Outcome, error) {
-	return p.pool.Run(worker.Request{Scenario: p.scenario.Name, Plan: plan.JSON(), History: true})
+	return p.pool.Run(trial.New(p.scenario.Name, trial.Source{Plan: plan.JSON()}, trial.History))
 }
 
 // save keeps what broke as a hunt does, and of what held the plan alone.

@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
@@ -187,8 +188,8 @@ func isSavedIn(path, out string) bool {
 }
 
 // replay runs the plan in a new process. If only a timing variant shows a finding of another engine, that variant becomes the plan.
-func (s *saved) replay(c *cobra.Command, options worker.Request) (hunt.Replayed, error) {
-	x, err := hunt.Replay(c.Context(), s.pool, s.plan, s.record, options)
+func (s *saved) replay(c *cobra.Command, keep trial.Evidence) (hunt.Replayed, error) {
+	x, err := hunt.Replay(c.Context(), s.pool, s.plan, s.record, keep)
 	if err != nil {
 		return x, internal(err)
 	}

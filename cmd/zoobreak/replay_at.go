@@ -19,7 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
@@ -91,7 +91,7 @@ func (s saved) instantOf(plan, text string) (clock.Instant, error) {
 	}
 	f, err := hunt.Open(strings.TrimSuffix(hunt.PlanPath(plan), hunt.PlanFile) + ".")
 	if err != nil || s.record == nil || s.record.Edited(s.plan) { // no timeline of this plan is saved
-		o, err := s.pool.RunFresh(worker.Request{Scenario: s.scenario.Name, Plan: s.plan.JSON(), History: true})
+		o, err := s.pool.RunFresh(trial.New(s.scenario.Name, trial.Source{Plan: s.plan.JSON()}, trial.History))
 		if err != nil {
 			return 0, internal(err)
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/reportdir"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
@@ -47,7 +48,7 @@ Try a program with --no-faults first: it shows what the program prints, with vir
 				return err
 			}
 			describeCompose(c.ErrOrStderr(), s, false)
-			q := worker.Request{Scenario: s.Name, Seed: seed, History: f.out != "" || !asJSON(c)}
+			q := trial.New(s.Name, trial.Source{Seed: seed}, trial.History.If(f.out != "" || !asJSON(c)))
 			if planFile != "" {
 				p, _, err := loadPlan(planFile)
 				if err != nil {
@@ -81,7 +82,7 @@ Try a program with --no-faults first: it shows what the program prints, with vir
 			if f.output && len(s.Commands()) == 0 {
 				return usage("--output shows what real processes print, and %s has none; replay --trace shows the lines of other guests", s.Name)
 			}
-			q.Output = f.output || f.noFaults && !c.Flags().Changed("output")
+			q.Keep |= trial.Output.If(f.output || f.noFaults && !c.Flags().Changed("output"))
 			return runOne(c, s, q, f, withPrograms(inTier(again, s.Tier()), s, nil))
 		},
 	}
@@ -116,7 +117,7 @@ func loadPlan(path string) (*scenarios.Plan, *hunt.Record, error) {
 // processTier is the tier of a scenario whose guests are real processes.
 const processTier = "process"
 
-func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlags, again cmdline.Command) error {
+func runOne(c *cobra.Command, s *scenarios.Scenario, q trial.Trial, f runFlags, again cmdline.Command) error {
 	pool, err := newPool(1)
 	if err != nil {
 		return err
@@ -129,7 +130,7 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 		}
 	}
 	// The pool may repeat a run to compare the two, and makes a snapshot for later ones.
-	q.Fresh = q.Output || s.Tier() == processTier
+	q.Fresh = q.Keep.Has(trial.Output) || s.Tier() == processTier
 	var o *outcome.Outcome
 	if q.Plan == nil {
 		o, err = runSeed(c, pool, s, &q)
@@ -163,8 +164,8 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q worker.Request, f runFlag
 	return exitWithRun(o)
 }
 
-// runSeed makes the runs that a hunt makes for a seed. It returns the one that stands for the seed, and gives the request its plan.
-func runSeed(c *cobra.Command, pool *worker.Pool, s *scenarios.Scenario, q *worker.Request) (*outcome.Outcome, error) {
+// runSeed makes the runs that a hunt makes for a seed. It returns the one that stands for the seed, and gives the trial its plan.
+func runSeed(c *cobra.Command, pool *worker.Pool, s *scenarios.Scenario, q *trial.Trial) (*outcome.Outcome, error) {
 	config := &hunt.Config{Pool: pool}
 	run, err := config.RunSeed(s, *q)
 	if err != nil {
@@ -173,7 +174,7 @@ func runSeed(c *cobra.Command, pool *worker.Pool, s *scenarios.Scenario, q *work
 	if run.Plan != nil {
 		q.Plan = run.Plan.JSON()
 	}
-	if q.Output && run.Nth == 1 && run.Pattern != "" { // it failed before the first run, which alone shows its output
+	if q.Keep.Has(trial.Output) && run.Nth == 1 && run.Pattern != "" { // it failed before the first run, which alone shows its output
 		if run.Outcome, err = pool.Run(*q); err != nil {
 			return nil, err
 		}
@@ -188,8 +189,8 @@ func runSeed(c *cobra.Command, pool *worker.Pool, s *scenarios.Scenario, q *work
 	return run.Outcome, nil
 }
 
-// withoutFaults returns the plan of a request, without its faults.
-func withoutFaults(s *scenarios.Scenario, q worker.Request) ([]byte, error) {
+// withoutFaults returns the plan of a trial, without its faults.
+func withoutFaults(s *scenarios.Scenario, q trial.Trial) ([]byte, error) {
 	p, err := scenarios.ParsePlan(q.Plan)
 	if q.Plan == nil {
 		p, err = q.Draw(s)

@@ -15,7 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
@@ -94,7 +94,7 @@ func (s saved) offerReplacement(p *printer, f hunt.Found, old string, stored *ne
 	r := f.Repro(s.test.Path)
 	r.Neighbors = &neighbors.Stored{Limits: stored.Limits, Original: f.Original}
 	err := r.Measure(p.c.Context(), s.pool, neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest})
-	if err != nil && !errors.Is(err, worker.ErrInterrupted) { // after Ctrl-C, the plan is useful without a rate
+	if err != nil && !errors.Is(err, trial.ErrInterrupted) { // after Ctrl-C, the plan is useful without a rate
 		return err
 	}
 	file := filepath.Join(p.dir, f.Name(), "saved-plan.json")
@@ -142,7 +142,7 @@ func (s saved) writeTest(f hunt.Found, file string) error {
 func (s *saved) signature(c *cobra.Command) (string, error) {
 	out, fails := s.failsOnWorker()
 	if !fails {
-		x, err := s.replay(c, worker.Request{})
+		x, err := s.replay(c, 0)
 		if err != nil {
 			return "", err
 		}
@@ -164,7 +164,7 @@ func (s saved) failsOnWorker() (out *outcome.Outcome, fails bool) {
 	if s.plan.Root == nil {
 		return nil, false
 	}
-	out, err := s.pool.Run(worker.Request{Scenario: s.plan.Scenario, Plan: s.plan.JSON()})
+	out, err := s.pool.Run(trial.New(s.plan.Scenario, trial.Source{Plan: s.plan.JSON()}, 0))
 	if err != nil || out.Setup != nil {
 		return nil, false
 	}

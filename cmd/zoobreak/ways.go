@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -29,7 +30,7 @@ type way struct {
 	restores bool
 }
 
-func (w way) run(s *scenarios.Scenario, q worker.Request) (*outcome.Outcome, error) {
+func (w way) run(s *scenarios.Scenario, q trial.Trial) (*outcome.Outcome, error) {
 	run, fresh := w.pool.Run, q.Plan != nil // the result of a plan is defined as its result in a new process
 	if s.Tier() == "process" {
 		fresh = !w.restores
@@ -161,7 +162,7 @@ func (d *examiner) names() (names []string) {
 }
 
 // all runs a request in all ways at once.
-func (d *examiner) all(s *scenarios.Scenario, q worker.Request) ([]*outcome.Outcome, error) {
+func (d *examiner) all(s *scenarios.Scenario, q trial.Trial) ([]*outcome.Outcome, error) {
 	outs, errs := make([]*outcome.Outcome, len(d.ways)), make(chan error)
 	for i, w := range d.ways {
 		go func() {

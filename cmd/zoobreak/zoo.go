@@ -16,7 +16,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/search"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/zoo"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
@@ -88,7 +88,7 @@ func runZoo(c *cobra.Command, f zooFlags) error {
 				fmt.Fprintln(c.ErrOrStderr(), alarm)
 				continue
 			}
-			if err != nil && !errors.Is(err, worker.ErrInterrupted) {
+			if err != nil && !errors.Is(err, trial.ErrInterrupted) {
 				return internal(err)
 			}
 			if ctx.Err() != nil {

@@ -15,6 +15,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -26,10 +27,10 @@ var (
 )
 
 // runFresh runs a request in a new process, and returns what that process used, from its start to its end.
-func runFresh(t testing.TB, q worker.Request) (*outcome.Outcome, *os.ProcessState) {
+func runFresh(t testing.TB, q trial.Trial) (*outcome.Outcome, *os.ProcessState) {
 	var workers []*exec.Cmd // the pool starts more for the controls of a finding
 	pool := worker.NewPool(1, func() *exec.Cmd {
-		cmd := exec.Command(os.Args[0], "-test.run=^"+strings.ReplaceAll(q.Scenario, "/", "$/^")+"$", "-test.timeout=0")
+		cmd := exec.Command(os.Args[0], "-test.run=^"+strings.ReplaceAll(q.Of.Name, "/", "$/^")+"$", "-test.timeout=0")
 		workers = append(workers, cmd)
 		return cmd
 	})
@@ -52,7 +53,7 @@ func TestThePlansOfTheNewestReleaseShowTheirFindings(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		out, _ := runFresh(t, worker.Request{Scenario: r.Plan.Scenario, Plan: r.Plan.JSON()})
+		out, _ := runFresh(t, trial.New(r.Plan.Scenario, trial.Source{Plan: r.Plan.JSON()}, 0))
 		if _, found := out.Find(r.Signature); !found {
 			t.Errorf("%s does not show %q, but %v", name, r.Signature, out.Findings())
 		}
@@ -74,7 +75,7 @@ func TestSurvey(t *testing.T) {
 			t.Fatal(err)
 		}
 		// A mismatch may never recur, so every run that is compared has its trace.
-		q := worker.Request{Scenario: *surveyTest, Seed: seed, Trace: *surveyRepeats > 1}
+		q := trial.New(*surveyTest, trial.Source{Seed: seed}, trial.Trace.If(*surveyRepeats > 1))
 		first, process := runFresh(t, q)
 		cpu += process.UserTime() + process.SystemTime()
 		for range *surveyRepeats - 1 {

@@ -1,4 +1,4 @@
-// Package trial describes the runs that a hunt asks for, and their results.
+// Package trial describes the runs that a hunt or a front end asks for, and their results. Both travel between processes.
 //
 // A trial is a plan, a purpose and the evidence to keep. One table says for each purpose in which process it runs, whether an
 // earlier result may answer, whether a budget pays, and whether it may begin after the hunt has been told to stop.

@@ -42,3 +42,12 @@ func (p Profile) With(plan *scenarios.Plan) Profile {
 func (p Profile) Trial(purpose Purpose, plan *scenarios.Plan, keep Evidence) Trial {
 	return Trial{Purpose: purpose, Of: p, Source: Source{Plan: plan.Compact()}, Keep: keep}
 }
+
+// MarshalText gives only the name, by which a worker finds the scenario itself.
+func (p Profile) MarshalText() ([]byte, error) { return []byte(p.Name), nil }
+
+// UnmarshalText reads the name.
+func (p *Profile) UnmarshalText(name []byte) error {
+	*p = Profile{Name: string(name)}
+	return nil
+}

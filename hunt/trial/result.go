@@ -17,7 +17,7 @@ import (
 )
 
 // Result is all that a trial gives. Several trials may get the same one, so nobody changes its outcome.
-// Its fields in JSON are part of the protocol with workers, which may be built from an earlier release.
+// Its JSON is what a worker answers.
 type Result struct {
 	Answer
 	Planning `json:"planning,omitzero"`
@@ -59,11 +59,6 @@ type Answer struct {
 
 	// Clues guide the shrinking of a hunt's failing run of guests.
 	Clues *shrink.Clues `json:"clues,omitempty"`
-	// SecondPlan is the plan of the further run that some seeds have for races or a long outage.
-	SecondPlan json.RawMessage `json:"second_plan,omitempty"`
-	// PropertyPlans are those of the further runs that some seeds have, if the test has conditions or deadlines. The answer
-	// of one of those can have more. A hunt needs neither field.
-	PropertyPlans []json.RawMessage `json:"property_plans,omitempty"`
 }
 
 // Cost is the processor time that judging a run took. Invariants are judged while it goes on, and are not in it.

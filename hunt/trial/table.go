@@ -44,8 +44,7 @@ var (
 	Habits     = Purpose{Name: "habits", Process: CleanProcess, Reuse: Always, Follow: Nothing, Late: finishes}
 	Probe      = Purpose{Name: "probe", Process: NewProcess, Follow: Nothing, Late: finishes}
 
-	Direct  = Purpose{Name: "direct"}                                   // a request for the pool's own methods
-	Foreign = Purpose{Name: "foreign", Follow: Nothing, Late: finishes} // one for a caller's runner, which audits by itself
+	Direct = Purpose{Name: "direct"} // see New
 )
 
 // Process says where a trial runs.

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/host/guestfs"
@@ -49,7 +50,7 @@ func audited(t *testing.T, scenario string, n uint64) (p *Pool, outs []*outcome.
 	var b bytes.Buffer
 	p.Notices = &b
 	for seed := range n {
-		outs = append(outs, mustRun(t, p, Request{Scenario: scenario, Seed: scenarios.Seed{Root: seed + 1}}))
+		outs = append(outs, mustRun(t, p, trial.New(scenario, trial.Source{Seed: scenarios.Seed{Root: seed + 1}}, 0)))
 	}
 	return p, outs, b.String()
 }
@@ -66,9 +67,9 @@ func TestAuditsLeaveAStatelessProgramAlone(t *testing.T) {
 	tierB(t)
 	p, starts := fakePool(t, 1)
 	for seed := range uint64(40) {
-		mustRun(t, p, Request{Scenario: "stateless", Seed: scenarios.Seed{Root: seed}})
+		mustRun(t, p, trial.New("stateless", trial.Source{Seed: scenarios.Seed{Root: seed}}, 0))
 	}
-	require.Nil(t, p.Isolation("stateless"))
+	require.Nil(t, p.Lab.Isolation("stateless"))
 	require.EqualValues(t, 1+8+1, starts.Load(), "the first worker, the first eight audits, and the 32nd run")
 }
 
@@ -76,10 +77,10 @@ func TestCarriedOverStateGivesEachRunAProcess(t *testing.T) {
 	tierB(t)
 	p, outs, notices := audited(t, "counts runs", 12)
 	require.Regexp(t, `^zoobreak: counts runs: using one process per run: captured or package-level state carries over between runs: seed 2 .*\(digest \w+, then \w+\)\n$`, notices)
-	require.Zero(t, p.Isolation("counts runs").Unaudited)
-	require.Nil(t, p.Isolation("stateless"))
+	require.Zero(t, p.Lab.Isolation("counts runs").Unaudited)
+	require.Nil(t, p.Lab.Isolation("stateless"))
 	for i, out := range outs {
-		fresh, err := p.RunFresh(Request{Scenario: "counts runs", Seed: scenarios.Seed{Root: uint64(i + 1)}})
+		fresh, err := p.RunFresh(trial.New("counts runs", trial.Source{Seed: scenarios.Seed{Root: uint64(i + 1)}}, 0))
 		require.NoError(t, err)
 		require.Equal(t, fresh.Digest, out.Digest, "seed %d", i+1)
 	}
@@ -92,7 +93,7 @@ func TestAFindingThatNeedsEarlierRunsIsNotReported(t *testing.T) {
 		require.Empty(t, out.Findings())
 	}
 	require.Contains(t, notices, `the twelfth run", then no finding)`)
-	require.Equal(t, 10, p.Isolation("fails late").Unaudited)
+	require.Equal(t, 10, p.Lab.Isolation("fails late").Unaudited)
 }
 
 func TestANondeterministicProgramIsNotBlamedOnState(t *testing.T) {
@@ -116,7 +117,7 @@ func TestNoAuditsShowsWhatAReusedWorkerDoes(t *testing.T) {
 	tierB(t)
 	p, _ := fakePool(t, 1)
 	p.NoAudits = true
-	q := Request{Scenario: "counts runs", Seed: scenarios.Seed{Root: 1}}
+	q := trial.New("counts runs", trial.Source{Seed: scenarios.Seed{Root: 1}}, 0)
 	require.False(t, Agree(mustRun(t, p, q), mustRun(t, p, q)))
 }
 
@@ -138,7 +139,7 @@ func TestASingleUseWorkerIsKilledUnlessItMayHaveRealFiles(t *testing.T) {
 	}
 	for scenario, killed := range map[string]bool{"server with a disk": true, "counts runs": false} {
 		p, _, _ := audited(t, scenario, 3)
-		require.NotNil(t, p.Isolation(scenario))
+		require.NotNil(t, p.Lab.Isolation(scenario))
 		c := p.idle.take(nil)
 		p.idle.put(c)
 		require.Equal(t, killed, c == nil, scenario)

@@ -18,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/traceback"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -32,6 +33,7 @@ type child struct {
 	answers *json.Decoder
 	out     io.Closer
 	stderr  tail
+	greeted bool // it has named its protocol, which is ours
 	asked   bool // it has run something and not yet said that it is ready
 	slow    bool // its run has real processes
 	output  func(history.OutputLine)
@@ -87,7 +89,7 @@ func (p *Pool) environment(ofCommand []string) []string {
 }
 
 // ask sends a request and waits for the outcome.
-func (c *child) ask(q controlRequest) (a answer, err error) {
+func (c *child) ask(q request) (a answer, err error) {
 	c.slow = false
 	timer := c.killIfSilent()
 	defer timer.Stop()
@@ -95,6 +97,11 @@ func (c *child) ask(q controlRequest) (a answer, err error) {
 		return a, err
 	}
 	c.asked = true
+	if !c.greeted {
+		if err := c.readProtocol(); err != nil {
+			return a, err
+		}
+	}
 	if err = c.answers.Decode(&a); err == nil && a.Slow {
 		c.slow, a = true, answer{}
 		timer.Reset(c.left())
@@ -107,6 +114,22 @@ func (c *child) ask(q controlRequest) (a answer, err error) {
 		a = answer{}
 	}
 	return a, err
+}
+
+// readProtocol reads a worker's first line, and returns a *trial.RefusedError if the worker is of another version.
+func (c *child) readProtocol() error {
+	var first struct {
+		Protocol int `json:"protocol"`
+	}
+	if err := c.answers.Decode(&first); err != nil {
+		return err
+	}
+	if why := mismatch(protocol, first.Protocol); why != "" {
+		c.cmd.Process.Kill() // an old one has begun the run
+		return &trial.RefusedError{Why: why}
+	}
+	c.greeted = true
+	return nil
 }
 
 // killIfSilent kills the child unless the timer is stopped in time.
@@ -155,7 +178,7 @@ func (c *child) end() {
 }
 
 // lost is the outcome of a run whose worker ended without one.
-func lost(q Request, c *child) *outcome.Outcome {
+func lost(q trial.Trial, c *child) *outcome.Outcome {
 	if o := crashedFromOutside(q, c.stderr.String()); o != nil {
 		return o
 	}
@@ -186,7 +209,7 @@ func lost(q Request, c *child) *outcome.Outcome {
 	if what == "crashed" {
 		_, f.Stack = traceback.Parse(c.stderr.String())
 	}
-	o := &outcome.Outcome{Scenario: q.Scenario, Seed: q.label(), Checks: []outcome.Check{failedCheck(f)}, Faults: []outcome.FaultCount{}, Plan: q.Plan}
+	o := &outcome.Outcome{Scenario: q.Of.Name, Seed: label(q), Checks: []outcome.Check{failedCheck(f)}, Faults: []outcome.FaultCount{}, Plan: q.Plan}
 	o.Settle(0)
 	return o
 }
@@ -199,7 +222,7 @@ func failedCheck(f outcome.Finding) outcome.Check {
 }
 
 // label names the seed that the request's plan is of.
-func (q Request) label() string {
+func label(q trial.Trial) string {
 	if p, err := scenarios.ParsePlan(q.Plan); err == nil {
 		return p.Seed
 	}

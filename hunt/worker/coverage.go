@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // CoverageMetadata returns the covmeta file that describes the workers' coverage counters. It starts one worker and
@@ -34,7 +36,7 @@ func (p *Pool) CoverageMetadata() ([]byte, error) {
 		}
 	}
 	if c.left() <= 0 {
-		return nil, ErrDeadline
+		return nil, trial.ErrDeadline
 	}
 	return nil, errors.Join(errors.New("a worker wrote no coverage metadata"), ended, err)
 }

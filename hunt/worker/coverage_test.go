@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // Otherwise go test -cover would panic at its timeout, and say nothing about the hunt.
@@ -14,5 +16,5 @@ func TestCoverageMetadataEndsAtTheDeadline(t *testing.T) {
 	p := NewPool(1, func() *exec.Cmd { return exec.Command("sleep", "60") })
 	p.Deadline = time.Now().Add(50 * time.Millisecond)
 	_, err := p.CoverageMetadata()
-	require.ErrorIs(t, err, ErrDeadline)
+	require.ErrorIs(t, err, trial.ErrDeadline)
 }

@@ -1,6 +1,6 @@
 // Package worker runs plans in child processes.
 //
-// Owns: the protocol between a campaign and its workers (JSON lines), serving it in the
+// Owns: the protocol between a hunt and its workers (a trial and its result, as JSON lines), serving it in the
 // child, and starting, recycling and killing children in the parent.
 //
 // Does not own: what is run (scenarios), audits and control runs (hunt/internal/lab, which

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/zoobreak/zoobreak/hunt/internal/lab"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // idleWorkers are the free places of a pool. A nil child is a worker that is not started.
@@ -46,7 +46,7 @@ func (w *idleWorkers) take(preferred func(*child) bool) *child {
 
 // take returns an idle worker, or nil if one is to be started, and the function that makes its place idle again. It prefers a
 // worker with a snapshot of the request's start-up. One that has snapshots stands aside for a run in a new process, in place of being ended.
-func (p *Pool) take(o lab.Order) (c *child, giveBack func(*child)) {
+func (p *Pool) take(o trial.Order) (c *child, giveBack func(*child)) {
 	startup := sync.OnceValue(o.Startup)
 	c = p.idle.take(func(c *child) bool {
 		return c != nil && len(c.startups) > 0 && slices.Contains(c.startups, startup())

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -29,11 +30,11 @@ func TestARunThatExceedsItsProcessorTimeHasHung(t *testing.T) {
 	t.Parallel()
 	p, _ := fakePool(t, 1)
 	p.CPULimit = 100 * time.Millisecond
-	f := mustRun(t, p, Request{Scenario: "spin"}).Findings()[0]
+	f := mustRun(t, p, trial.New("spin", trial.Source{}, 0)).Findings()[0]
 	require.Equal(t, "worker-hung", f.Rule)
 	require.Regexp(t, `hung: it had used 100ms of processor time or 3 GiB of memory, in worker.spin \(limits_test.go:\d+\)$`, f.Message)
 	p.CPULimit = time.Minute
-	require.Empty(t, mustRun(t, p, Request{Scenario: "servers", Seed: scenarios.Seed{Root: 1}}).Findings())
+	require.Empty(t, mustRun(t, p, trial.New("servers", trial.Source{Seed: scenarios.Seed{Root: 1}}, 0)).Findings())
 }
 
 func TestTheCulpritOfARepeatedPanicIsWhereItBegan(t *testing.T) {

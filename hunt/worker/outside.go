@@ -6,11 +6,12 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/traceback"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
 // crashedFromOutside returns the outcome of a worker that the Go runtime ended because a goroutine outside the simulation
 // used a guest's channel, timer or WaitGroup. That is no bug of the program. It returns nil for any other crash.
-func crashedFromOutside(q Request, stderr string) *outcome.Outcome {
+func crashedFromOutside(q trial.Trial, stderr string) *outcome.Outcome {
 	_, stack, _ := strings.Cut(stderr, "\ngoroutine ")
 	header, _, _ := strings.Cut(stack, "\n")
 	why := firstPanic(stderr)
@@ -28,9 +29,9 @@ func crashedFromOutside(q Request, stderr string) *outcome.Outcome {
 }
 
 // undecided is the outcome of a run that a limit has ended, with its worker.
-func undecided(q Request, l history.Limit) *outcome.Outcome {
+func undecided(q trial.Trial, l history.Limit) *outcome.Outcome {
 	check := outcome.Check{Name: "worker", Findings: []outcome.Finding{}, Reason: l.Error()}
-	o := &outcome.Outcome{Scenario: q.Scenario, Seed: q.label(), Checks: []outcome.Check{check}, Faults: []outcome.FaultCount{}, Plan: q.Plan, EndedBy: &l}
+	o := &outcome.Outcome{Scenario: q.Of.Name, Seed: label(q), Checks: []outcome.Check{check}, Faults: []outcome.FaultCount{}, Plan: q.Plan, EndedBy: &l}
 	o.Settle(0)
 	return o
 }

@@ -2,6 +2,7 @@ package worker
 
 import (
 	"context"
+	"errors"
 	"io"
 	"os"
 	"os/exec"
@@ -35,11 +36,11 @@ type Pool struct {
 	Patience time.Duration
 	// CPULimit, if set, is the processor time after which a run without guests is given up. It also limits its memory.
 	CPULimit time.Duration
-	// Deadline, if set, ends what is under way then with ErrDeadline. It may be changed while no run is under way.
+	// Deadline, if set, ends what is under way then with trial.ErrDeadline. It may be changed while no run is under way.
 	Deadline time.Time
 	// Notices gets one line when the pool stops reusing workers for a scenario. The default is standard error.
 	Notices io.Writer
-	// Output gets the lines that a request asks for.
+	// Output gets the lines of the trials that keep trial.Output.
 	Output func(history.OutputLine)
 	// NoAudits keeps the pool from checking reused workers, for a caller that compares processes itself.
 	NoAudits bool
@@ -99,7 +100,7 @@ func (p carrier) Aborted() bool {
 	return p.aborted
 }
 
-func (p carrier) Carry(o lab.Order) (x trial.Result, err error) {
+func (p carrier) Carry(o trial.Order) (x trial.Result, err error) {
 	if o.Deadline.IsZero() || !p.Deadline.IsZero() && p.Deadline.Before(o.Deadline) {
 		o.Deadline = p.Deadline
 	}
@@ -110,9 +111,8 @@ func (p carrier) Carry(o lab.Order) (x trial.Result, err error) {
 	if err != nil {
 		return x, err
 	}
-	q := p.requestOf(o)
 	p.set(c, true)
-	a, err := c.ask(q)
+	a, err := c.ask(request{Protocol: protocol, Order: o, CPULimit: p.CPULimit})
 	p.set(c, false)
 	c.hasSnapshots, c.startups = c.hasSnapshots || a.Snapshot != tape.Use{}, a.Startups
 	p.countSnapshot(a.Snapshot)
@@ -120,7 +120,7 @@ func (p carrier) Carry(o lab.Order) (x trial.Result, err error) {
 	if err != nil {
 		c.end()
 		giveBack(nil)
-		x, err = p.unanswered(q.Request, c)
+		x, err = p.unanswered(o.Trial, c, err)
 	} else {
 		x, err = p.answered(a, c, o.Last, giveBack)
 	}
@@ -129,14 +129,14 @@ func (p carrier) Carry(o lab.Order) (x trial.Result, err error) {
 }
 
 // workerFor returns a worker that is ready, and the function that makes its place idle again.
-func (p *Pool) workerFor(o lab.Order) (c *child, giveBack func(*child), reused bool, err error) {
+func (p *Pool) workerFor(o trial.Order) (c *child, giveBack func(*child), reused bool, err error) {
 	if !o.Deadline.IsZero() && time.Now().After(o.Deadline) {
-		return nil, nil, false, ErrDeadline
+		return nil, nil, false, trial.ErrDeadline
 	}
 	c, giveBack = p.take(o)
 	if p.interrupted.Err() != nil {
 		giveBack(c)
-		return nil, nil, false, ErrInterrupted
+		return nil, nil, false, trial.ErrInterrupted
 	}
 	if c != nil {
 		return c, giveBack, true, nil
@@ -159,26 +159,28 @@ func (p *Pool) answered(a answer, c *child, last bool, giveBack func(*child)) (t
 	}
 	giveBack(c)
 	if a.Error != "" {
-		return trial.Result{}, &RefusedError{Why: a.Error}
+		return trial.Result{}, &trial.RefusedError{Why: a.Error}
 	}
 	return a.Result, nil
 }
 
 // unanswered returns the result of a request whose worker has ended.
-func (p *Pool) unanswered(q Request, c *child) (x trial.Result, _ error) {
+func (p *Pool) unanswered(t trial.Trial, c *child, err error) (x trial.Result, _ error) {
 	switch {
+	case errors.As(err, new(*trial.RefusedError)):
+		return x, err
 	case p.interrupted.Err() != nil:
-		return x, ErrInterrupted
+		return x, trial.ErrInterrupted
 	case c.left() <= 0:
-		return x, ErrDeadline
+		return x, trial.ErrDeadline
 	}
-	x.Outcome, x.Lost = lost(q, c), true
+	x.Outcome, x.Lost = lost(t, c), true
 	x.Hardest = card.Hardest(nil, x.Outcome)
 	x.Unstarted = c.cmd.ProcessState.Exited() && !c.gaveUp.Load() && !p.hasAnswered.Load()
 	return x, nil
 }
 
-// Interrupt kills all workers. The runs that are under way, and all later ones, return ErrInterrupted.
+// Interrupt kills all workers. The runs that are under way, and all later ones, return trial.ErrInterrupted.
 func (p *Pool) Interrupt() { p.interrupt() }
 
 // Abort ends the runs that are under way, and all later ones, at once: each gives the

@@ -13,69 +13,9 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/codecov"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/sim/divergence"
-	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/host/trap/affinity"
 	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
-
-// Request asks a worker for one run.
-type Request struct {
-	Scenario string          `json:"scenario"`
-	Seed     scenarios.Seed  `json:"seed,omitzero"` // draws the plan, unless Plan is given
-	Plan     json.RawMessage `json:"plan,omitempty"`
-	Bugs     []string        `json:"bugs,omitempty"`    // added to those of the plan
-	Schedule guest.Schedule  `json:"schedule,omitzero"` // of a drawn plan
-	History  bool            `json:"history,omitempty"`
-	Trace    bool            `json:"trace,omitempty"`
-	Until    uint64          `json:"until,omitempty"`
-	// HistoryOfFailure is History for a run that fails, so that a slow run need not be repeated for its timeline.
-	HistoryOfFailure bool `json:"history_of_failure,omitempty"`
-	// CallSites adds to History where Go programs made their requests. It is for the run that a report shows.
-	CallSites bool `json:"call_sites,omitempty"`
-	// ProcessSites does the same for real processes of Java and Python. It reads them, so only a repeated run should have it.
-	ProcessSites bool `json:"process_sites,omitempty"`
-	// Fresh asks for a new process and no snapshot, as Pool.RunFresh does. Such a run needs no audit.
-	Fresh bool `json:"-"`
-	// Shared is that of scenarios.Options.
-	Shared time.Duration `json:"shared_ns,omitempty"`
-	// Output sends each line of real processes to the pool's Output, as it is written.
-	Output bool `json:"output,omitempty"`
-	// Saved, if set, is a saved run of the plan, with its history. It is judged again, and nothing is run.
-	Saved *outcome.Outcome `json:"saved,omitempty"`
-	// Sample lets the models search only a few of the runs that pass: see scenarios.Options.CrossCheck.
-	Sample bool `json:"sample,omitempty"`
-	States bool `json:"states,omitempty"` // tell in which the run was
-	Asked  bool `json:"asked,omitempty"`  // tell which bugs could have made a difference
-	Code   bool `json:"code,omitempty"`   // report code coverage, if the worker is instrumented
-
-	CrashPoints bool `json:"crash_points,omitempty"` // see scenarios.Options
-	SecondPlan  bool `json:"second_plan,omitempty"`  // asks for SecondPlan and PropertyPlans in the Answer
-
-	// Loops are the signatures of busy loops that other runs had. The watchdog reports these without its usual patience.
-	Loops []string `json:"loops,omitempty"`
-	// CPULimit is that of the Pool.
-	CPULimit time.Duration `json:"cpu_limit_ns,omitempty"`
-
-	Look *divergence.Window `json:"look,omitempty"` // instead of Trace and Until
-}
-
-// answer is a line from a worker: the outcome of the run, and then, after its guests are
-// wound down, that it is ready for another. A worker that cannot wind them down ends
-// instead; its outcome stands.
-type answer struct {
-	trial.Result
-	Error string `json:"error,omitempty"`
-	Ready bool   `json:"ready,omitempty"`
-	// Slow comes on a line of its own before a run with real processes, which may take minutes.
-	Slow bool `json:"slow,omitempty"`
-	// Printed comes on lines of its own during such a run: see Request.Output.
-	Printed *history.OutputLine `json:"printed,omitempty"`
-	// Disposable says that winding the guests down frees nothing outside the worker, so it may be killed instead.
-	Disposable bool `json:"disposable,omitempty"`
-	// Inputs are the real files that no earlier run of the worker has read.
-	Inputs []string `json:"inputs,omitempty"`
-}
 
 // Serve answers requests until the input ends. Find returns a scenario by name.
 func Serve(in io.Reader, out io.Writer, find func(string) (*scenarios.Scenario, error)) error {
@@ -132,16 +72,24 @@ func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.S
 	var pin affinity.Pin
 	defer pin.Release()
 	var garbage collector
-	for {
-		var q controlRequest
-		if err := requests.Decode(&q); err != nil {
-			if err == io.EOF {
-				return nil
-			}
+	for first := true; ; first = false {
+		var q request
+		err := requests.Decode(&q)
+		if err == io.EOF {
+			return nil
+		}
+		// A request of another protocol may have fields of other types. Its number is decoded nevertheless.
+		if why := mismatch(q.Protocol, protocol); why != "" && (err == nil || q.Protocol != 0) {
+			return answers.Encode(answer{Protocol: protocol, Error: why})
+		}
+		if err != nil {
 			return fmt.Errorf("worker: bad request: %w", err)
 		}
+		if first {
+			answers.Encode(answer{Protocol: protocol})
+		}
 		ended := pin.Release
-		if s, err := find(q.Scenario); err == nil && hasCommands(s) && runtime.GOMAXPROCS(0) == 1 { // otherwise this process is more than a worker
+		if s, err := find(q.Of.Name); err == nil && hasCommands(s) && runtime.GOMAXPROCS(0) == 1 { // otherwise this process is more than a worker
 			ended = pin.Measure()
 			garbage.collectIfLarge()
 		}
@@ -177,18 +125,18 @@ func once(find func(string) (*scenarios.Scenario, error)) func(string) (*scenari
 }
 
 // serveOne runs one plan and reports whether this process may run another.
-func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scenarios.Scenario, error), monitor Monitor, kept *workerState) (clean bool) {
-	s, err := find(q.Scenario)
+func serveOne(q request, answers *json.Encoder, find func(string) (*scenarios.Scenario, error), monitor Monitor, kept *workerState) (clean bool) {
+	s, err := find(q.Of.Name)
 	var plan *scenarios.Plan
 	if err == nil && q.CPULimit > 0 && !s.HasGuests() { // guests have a watchdog of their own
 		defer limitRun(q.CPULimit)()
 	}
-	if err == nil && q.Planned.Draw != nil {
-		answers.Encode(q.drawn(s))
+	if err == nil && q.Try != nil {
+		answers.Encode(drawn(s, q.Source))
 		return true
 	}
 	if err == nil {
-		plan, err = q.plan(s)
+		plan, err = q.PlanFor(s)
 	}
 	if err != nil {
 		answers.Encode(answer{Error: err.Error()})
@@ -203,7 +151,7 @@ func serveOne(q controlRequest, answers *json.Encoder, find func(string) (*scena
 	if hasCommands(s) {
 		answers.Encode(answer{Slow: true})
 	}
-	if q.Control == trial.SecondRun {
+	if q.Mode == trial.SecondRun {
 		scenarios.Run(s, plan, scenarios.Options{})
 	}
 	r := &servedRun{request: q, scenario: s, plan: plan, answers: answers, monitor: monitor, kept: kept}
@@ -238,28 +186,22 @@ func writer(answers *json.Encoder, disposable bool) (write func(answer), end fun
 // oneIn is how many runs of a sample are searched for an order.
 const oneIn = 20
 
-func (q Request) crossCheck() uint64 {
-	if q.Sample {
+func crossCheck(keep trial.Evidence) uint64 {
+	if keep.Has(trial.Sample) {
 		return oneIn
 	}
 	return 1
 }
 
-func (q Request) plan(s *scenarios.Scenario) (*scenarios.Plan, error) {
-	if q.Plan != nil {
-		p, err := scenarios.ParsePlan(q.Plan)
-		if err != nil {
-			return nil, err
-		}
-		p.Bugs = append(p.Bugs, q.Bugs...)
-		return p, s.Admit(p)
+// drawn answers a trial that has a try, and so asks only for its plan and outline.
+func drawn(s *scenarios.Scenario, from trial.Source) answer {
+	outline := scenarios.Outline(s, *from.Try)
+	if !outline.Exists {
+		return answer{}
 	}
-	return q.Draw(s)
-}
-
-// Draw draws the plan of a request that has none.
-func (q Request) Draw(s *scenarios.Scenario) (*scenarios.Plan, error) {
-	p, err := s.DrawSeed(q.Seed, q.Bugs...)
-	trial.Schedule(s, p, q.Schedule)
-	return p, err
+	p, err := from.Draw(s)
+	if err != nil {
+		return answer{Error: err.Error()}
+	}
+	return answer{Result: trial.Result{Planning: trial.Planning{Outline: outline, Drawn: p.Compact()}}}
 }

@@ -17,12 +17,11 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
-	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
 )
 
 // servedRun is one run in a worker, with what it collects for its answer.
 type servedRun struct {
-	request  controlRequest
+	request  request
 	scenario *scenarios.Scenario
 	plan     *scenarios.Plan
 	answers  *json.Encoder
@@ -31,7 +30,7 @@ type servedRun struct {
 
 	observed patterns.Observation
 	evidence *history.Log // nil unless the run is complete
-	cost     Cost
+	cost     trial.Cost
 	judging  stopwatch
 	asked    map[string]bool
 	between  codecov.Hits
@@ -41,10 +40,10 @@ type servedRun struct {
 func (r *servedRun) run() (clean bool) {
 	write, end := writer(r.answers, serversHaveDisks(r.scenario))
 	defer end()
-	if r.request.Asked {
+	if r.request.Keep.Has(trial.Asked) {
 		r.asked = map[string]bool{}
 	}
-	if r.request.Code {
+	if r.request.Keep.Has(trial.Code) {
 		r.between = r.kept.counters.Take()
 	}
 	options, answered := r.options(), false
@@ -62,37 +61,37 @@ func (r *servedRun) run() (clean bool) {
 func (r *servedRun) options() scenarios.Options {
 	q := r.request
 	o := scenarios.Options{
-		History:      q.History || q.HistoryOfFailure,
-		Trace:        q.Trace,
-		CrashPoints:  q.CrashPoints,
+		History:      q.Keep.Has(trial.History) || q.Keep.Has(trial.HistoryOfFailure),
+		Trace:        q.Keep.Has(trial.Trace),
+		CrashPoints:  q.Keep.Has(trial.CrashPoints),
 		Until:        q.Until,
 		Look:         q.Look,
 		Asked:        r.asked,
-		CrossCheck:   q.crossCheck(),
+		CrossCheck:   crossCheck(q.Keep),
 		KnownLoops:   q.Loops,
-		ReviveKilled: q.Control == trial.ReviveKilled,
-		EraseData:    q.Control == trial.EraseData,
+		ReviveKilled: q.Mode == trial.ReviveKilled,
+		EraseData:    q.Mode == trial.EraseData,
 		Ended:        func() { r.judging.lap() },
 		Checked:      func() { r.cost.Checks = r.judging.lap() },
 		Second:       r.keepEvidence,
 	}
-	o.Guest.CallSites = q.CallSites
+	o.Guest.CallSites = q.Keep.Has(trial.CallSites)
 	o.Monitor = r.monitor.judge
 	if failures := r.scenario.GoFailures; failures != nil {
 		o.Monitor = func(out *outcome.Outcome, log *history.Log) {
 			Monitor(func() *outcome.Finding { return failures(log) }).judge(out, log)
 		}
 	}
-	o.KeepRunning = q.Control == trial.KeepRunning
-	o.Debugging.Sites = q.ProcessSites
+	o.KeepRunning = q.Mode == trial.KeepRunning
+	o.Debugging.Sites = q.Keep.Has(trial.ProcessSites)
 	if r.scenario.HasGuests() {
 		o.Report = func(seen patterns.Observation) { r.observed = seen }
-		o.Fully = q.Planned.Purpose == planner.Observe
+		o.Fully = q.Keep.Has(trial.FullObservation)
 	}
-	if q.Output {
+	if q.Keep.Has(trial.Output) {
 		o.Debugging.Print = func(l history.OutputLine) { r.answers.Encode(answer{Printed: &l}) }
 	}
-	if q.Snapshots {
+	if !q.Fresh {
 		o.Snapshots, o.Shared = &r.kept.snapshots, q.Shared
 	}
 	return o
@@ -107,32 +106,30 @@ func (r *servedRun) answer(out *outcome.Outcome) answer {
 	q := r.request
 	out.Settings = r.scenario.StoredSettings()
 	a := answer{Inputs: r.kept.inputs.addInputs(r.evidence)}
-	a.Answer = Answer{Outcome: out, Hardest: card.Hardest(r.evidence, out), Asked: slices.Sorted(maps.Keys(r.asked))}
+	a.Answer = trial.Answer{Outcome: out, Hardest: card.Hardest(r.evidence, out), Asked: slices.Sorted(maps.Keys(r.asked))}
 	a.Snapshot, a.Startups = r.kept.snapshots.TakeUse(), r.kept.snapshots.Startups()
 	if r.evidence != nil {
 		r.addEvidence(&a)
 	}
-	if (q.Sample || q.Planned.Clues) && r.scenario.HasGuests() {
+	if (q.Keep.Has(trial.Sample) || q.Keep.Has(trial.Clues)) && r.scenario.HasGuests() {
 		a.Clues = shrink.ReadClues(r.plan.Faults, cmp.Or(r.evidence, out.History), out)
 	}
 	if a.Clues != nil {
 		a.Clues.Mishaps = r.observed.Mishaps
 		a.Clues.NameWrites(r.observed.Timetable)
 	}
-	if q.Planned.Timetable {
+	if q.Keep.Has(trial.Timetable) {
 		a.Timetable = r.observed.Timetable
 	}
-	if q.Code {
+	if q.Keep.Has(trial.Code) {
 		a.Code, a.Between = r.kept.counters.Take(), r.between
 	}
-	if q.HistoryOfFailure && !q.History && len(out.Findings())+len(out.Doubts) == 0 {
+	if q.Keep.Has(trial.HistoryOfFailure) && !q.Keep.Has(trial.History) && len(out.Findings())+len(out.Doubts) == 0 {
 		out.Plan, out.History = nil, nil
 	}
-	if q.Planned.Purpose != "" {
+	if q.Keep.Has(trial.Observation) || q.Keep.Has(trial.FullObservation) {
 		a.Observed = r.observed
 		a.Unshared = scenarios.WhyUnshared(r.scenario, r.plan)
-	} else {
-		r.addFurtherPlans(&a.Answer)
 	}
 	return a
 }
@@ -141,7 +138,7 @@ func (r *servedRun) addEvidence(a *answer) {
 	a.Outages = recovery.Of(r.evidence, time.Duration(r.plan.Session))
 	a.Strikes, a.Cost = coverage.Strikes(r.evidence), r.cost
 	a.KilledGuests = a.Outcome.Verdict == outcome.Fail && killsGuests(r.scenario, r.evidence)
-	if r.request.States {
+	if r.request.Keep.Has(trial.States) {
 		a.States = coverage.Of(r.evidence)
 	}
 }

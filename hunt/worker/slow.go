@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -20,7 +21,7 @@ func hasCommands(s *scenarios.Scenario) bool {
 }
 
 // tooSlow is the outcome of a run with real processes that was given up.
-func tooSlow(q Request, after time.Duration) *outcome.Outcome {
+func tooSlow(q trial.Trial, after time.Duration) *outcome.Outcome {
 	return undecided(q, history.Limit{
 		Kind:   history.Unsupported,
 		Cause:  fmt.Sprintf("the run had not ended after %v of real time", after),

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -26,12 +27,12 @@ func TestASlowRunOfRealProcessesIsUndecided(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
 	p, _ := fakePool(t, 1)
-	mustRun(t, p, Request{Scenario: "servers", Seed: scenarios.Seed{Root: 1}})
+	mustRun(t, p, trial.New("servers", trial.Source{Seed: scenarios.Seed{Root: 1}}, 0))
 	c := p.idle.take(nil)
 	require.True(t, c.ready())
 	c.patience = 2 * time.Second // only now, because a worker can be slow to start
 	p.idle.put(c)
-	out := mustRun(t, p, Request{Scenario: "slow command", Seed: scenarios.Seed{Root: 1}})
+	out := mustRun(t, p, trial.New("slow command", trial.Source{Seed: scenarios.Seed{Root: 1}}, 0))
 	require.Equal(t, outcome.Unknown, out.Verdict)
 	require.Empty(t, out.Findings())
 	require.Contains(t, out.Reason, "had not ended after 20s of real time")

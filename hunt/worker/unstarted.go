@@ -2,6 +2,7 @@ package worker
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -20,8 +21,11 @@ func (p *Pool) probe(deadline time.Time) (trial.Result, error) {
 		return trial.Result{}, err
 	}
 	c.deadline = deadline
-	_, err = c.ask(controlRequest{Request: Request{Plan: json.RawMessage("0")}})
+	_, err = c.ask(request{Protocol: protocol, Order: trial.Order{Trial: trial.New("", trial.Source{Plan: json.RawMessage("0")}, 0)}})
 	c.end()
+	if errors.As(err, new(*trial.RefusedError)) {
+		return trial.Result{Sent: true}, err
+	}
 	output := stdout.String() + c.stderr.String()
 	if err == nil || !cmd.ProcessState.Exited() || output == "" { // a test says how it has ended, so a silent exit is a crash
 		p.hasAnswered.Store(true)
@@ -29,5 +33,5 @@ func (p *Pool) probe(deadline time.Time) (trial.Result, error) {
 	}
 	const format = "a worker ends with %v before it can run a plan; in a Go test, the code before the hunt runs again in each worker, " +
 		"and must neither fail nor skip there\n%s"
-	return trial.Result{Sent: true}, &RefusedError{Why: strings.TrimSpace(fmt.Sprintf(format, cmd.ProcessState, output))}
+	return trial.Result{Sent: true}, &trial.RefusedError{Why: strings.TrimSpace(fmt.Sprintf(format, cmd.ProcessState, output))}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/divergence"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -98,7 +99,7 @@ func fakePool(t *testing.T, n int) (p *Pool, starts *atomic.Int32) {
 	return p, starts
 }
 
-func mustRun(t *testing.T, p *Pool, q Request) *outcome.Outcome {
+func mustRun(t *testing.T, p *Pool, q trial.Trial) *outcome.Outcome {
 	t.Helper()
 	out, err := p.Run(q)
 	require.NoError(t, err)
@@ -125,8 +126,10 @@ func lines(t *testing.T, requests ...string) []answer {
 // The protocol: for each request an outcome or an error, and then that the worker is ready.
 func TestServeAnswersEachRequestAndSaysWhenItIsReady(t *testing.T) {
 	s := scenarios.Servers()
-	all := lines(t, `{"scenario":"servers","seed":3}`, `{"scenario":"nobody"}`, `{"scenario":"servers","plan":`+string(s.Draw(3).JSON())+`}`)
-	require.Len(t, all, 6)
+	all := lines(t, `{"protocol":1,"scenario":"servers","seed":3}`, `{"protocol":1,"scenario":"nobody"}`, `{"protocol":1,"scenario":"servers","plan":`+string(s.Draw(3).JSON())+`}`)
+	require.Len(t, all, 7)
+	require.Equal(t, answer{Protocol: protocol}, all[0])
+	all = all[1:]
 	require.Equal(t, "3", all[0].Outcome.Seed)
 	require.Equal(t, outcome.Pass, all[0].Outcome.Verdict)
 	require.Positive(t, all[0].Outcome.WallNS)
@@ -157,7 +160,7 @@ func TestAScenarioIsMadeOnce(t *testing.T) {
 // How long a run took is real time, also where a guest makes time virtual.
 func TestARunSaysHowLongItTook(t *testing.T) {
 	start := time.Now()
-	for _, a := range lines(t, `{"scenario":"servers","seed":3}`, `{"scenario":"count","seed":3}`) {
+	for _, a := range lines(t, `{"protocol":1,"scenario":"servers","seed":3}`, `{"protocol":1,"scenario":"count","seed":3}`) {
 		if a.Outcome != nil {
 			require.Positive(t, a.Outcome.WallNS, a.Outcome.Scenario)
 			require.LessOrEqual(t, a.Outcome.WallNS, int64(time.Since(start)), a.Outcome.Scenario)
@@ -173,19 +176,22 @@ func TestServeRefusesWhatIsNoRequest(t *testing.T) {
 // What a request asks to be kept comes back through the pipe, and nothing else does.
 func TestARequestSaysWhatToKeep(t *testing.T) {
 	p, _ := fakePool(t, 1)
-	bare := mustRun(t, p, Request{Scenario: "servers", Seed: scenarios.Seed{Root: 5}})
+	bare := mustRun(t, p, trial.New("servers", trial.Source{Seed: scenarios.Seed{Root: 5}}, 0))
 	require.Nil(t, bare.History)
 	require.Empty(t, bare.Trace)
-	full := mustRun(t, p, Request{Scenario: "servers", Seed: scenarios.Seed{Root: 5}, History: true, Trace: true})
+	full := mustRun(t, p, trial.New("servers", trial.Source{Seed: scenarios.Seed{Root: 5}}, trial.History|trial.Trace))
 	require.Equal(t, bare.Digest, full.Digest)
 	require.NotEmpty(t, full.History.Ops)
 	require.Len(t, full.Trace, int(full.Events))
-	require.Equal(t, uint64(100), mustRun(t, p, Request{Scenario: "servers", Seed: scenarios.Seed{Root: 5}, Until: 100}).Events)
-	look := mustRun(t, p, Request{Scenario: "servers", Seed: scenarios.Seed{Root: 5}, Look: &divergence.Window{From: 98, To: 100}})
+	part := trial.New("servers", trial.Source{Seed: scenarios.Seed{Root: 5}}, 0)
+	part.Until = 100
+	require.Equal(t, uint64(100), mustRun(t, p, part).Events)
+	part.Until, part.Look = 0, &divergence.Window{From: 98, To: 100}
+	look := mustRun(t, p, part)
 	require.Equal(t, uint64(100), look.Events)
 	require.Len(t, look.Samples, 3)
 	require.Equal(t, full.Trace[99], look.Samples[2].Line)
-	bug := mustRun(t, p, Request{Scenario: "servers", Seed: scenarios.Seed{Root: 5}, Bugs: []string{"ack-before-sync"}, History: true})
+	bug := mustRun(t, p, trial.New("servers", trial.Source{Seed: scenarios.Seed{Root: 5}, Bugs: []string{"ack-before-sync"}}, trial.History))
 	require.Contains(t, string(bug.Plan), "ack-before-sync")
 }
 
@@ -198,7 +204,7 @@ func TestWorkersOnStandardInputAndOutput(t *testing.T) {
 			p, starts := fakePool(t, 1)
 			p.way, p.NoAudits = way, true
 			for range 2 {
-				out := mustRun(t, p, Request{Scenario: name, Seed: scenarios.Seed{Root: 5}})
+				out := mustRun(t, p, trial.New(name, trial.Source{Seed: scenarios.Seed{Root: 5}}, 0))
 				require.Equal(t, outcome.Pass, out.Verdict, out.Reason)
 				digests[way] = out.Digest
 			}
@@ -214,11 +220,11 @@ func TestWorkersOnStandardInputAndOutput(t *testing.T) {
 func TestAWorkerIsUsedAgain(t *testing.T) {
 	p, starts := fakePool(t, 1)
 	p.NoAudits = true
-	first := mustRun(t, p, Request{Scenario: "count", Seed: scenarios.Seed{Root: 1}})
+	first := mustRun(t, p, trial.New("count", trial.Source{Seed: scenarios.Seed{Root: 1}}, 0))
 	require.Equal(t, outcome.Pass, first.Verdict, first.Reason)
-	mustRun(t, p, Request{Scenario: "count", Seed: scenarios.Seed{Root: 2}})
+	mustRun(t, p, trial.New("count", trial.Source{Seed: scenarios.Seed{Root: 2}}, 0))
 	require.EqualValues(t, 1, starts.Load())
-	_, err := p.RunFresh(Request{Scenario: "count", Seed: scenarios.Seed{Root: 1}})
+	_, err := p.RunFresh(trial.New("count", trial.Source{Seed: scenarios.Seed{Root: 1}}, 0))
 	require.NoError(t, err)
 	require.EqualValues(t, 2, starts.Load(), "fresh means a new process")
 }
@@ -227,7 +233,7 @@ func TestAWorkerIsUsedAgain(t *testing.T) {
 func TestAWorkerWithLeftoversIsReplaced(t *testing.T) {
 	p, starts := fakePool(t, 1)
 	for n := range int32(3) {
-		require.Equal(t, outcome.Pass, mustRun(t, p, Request{Scenario: "linger", Seed: scenarios.Seed{Root: 1}}).Verdict)
+		require.Equal(t, outcome.Pass, mustRun(t, p, trial.New("linger", trial.Source{Seed: scenarios.Seed{Root: 1}}, 0)).Verdict)
 		require.Equal(t, n+1, starts.Load())
 	}
 }
@@ -236,7 +242,7 @@ func TestAWorkerWithLeftoversIsReplaced(t *testing.T) {
 // new process.
 func TestACrashIsAFinding(t *testing.T) {
 	p, starts := fakePool(t, 1)
-	out := mustRun(t, p, Request{Scenario: "crash", Seed: scenarios.Seed{Root: 9}})
+	out := mustRun(t, p, trial.New("crash", trial.Source{Seed: scenarios.Seed{Root: 9}}, 0))
 	require.Equal(t, outcome.Fail, out.Verdict)
 	require.Equal(t, "crash", out.Scenario)
 	require.Equal(t, "9", out.Seed)
@@ -246,7 +252,7 @@ func TestACrashIsAFinding(t *testing.T) {
 	require.Equal(t, outcome.Bug, f.Class)
 	require.Regexp(t, `^the process that ran this plan crashed: panic: 41 is not 42, in worker\.\S+ \(worker_test.go:\d+\)$`, f.Message)
 	require.Equal(t, "worker-crashed: panic: # is not #", f.Signature)
-	require.Equal(t, outcome.Pass, mustRun(t, p, Request{Scenario: "count", Seed: scenarios.Seed{Root: 1}}).Verdict)
+	require.Equal(t, outcome.Pass, mustRun(t, p, trial.New("count", trial.Source{Seed: scenarios.Seed{Root: 1}}, 0)).Verdict)
 	require.EqualValues(t, 3, starts.Load(), "the second shows that workers can start")
 }
 
@@ -255,7 +261,7 @@ func TestALostRunKeepsItsPlan(t *testing.T) {
 	p, _ := fakePool(t, 1)
 	s, err := findFake("crash")
 	require.NoError(t, err)
-	out := mustRun(t, p, Request{Scenario: "crash", Plan: s.Draw(77).JSON()})
+	out := mustRun(t, p, trial.New("crash", trial.Source{Plan: s.Draw(77).JSON()}, 0))
 	require.Equal(t, "77", out.Seed)
 	require.JSONEq(t, string(s.Draw(77).JSON()), string(out.Plan))
 }
@@ -263,9 +269,9 @@ func TestALostRunKeepsItsPlan(t *testing.T) {
 // A worker that ends by itself leaves its last line instead of a panic's.
 func TestAnExitIsAFinding(t *testing.T) {
 	p, _ := fakePool(t, 1)
-	f := mustRun(t, p, Request{Scenario: "exit"}).Findings()[0]
+	f := mustRun(t, p, trial.New("exit", trial.Source{}, 0)).Findings()[0]
 	require.Equal(t, "the process that ran this plan crashed: out of luck", f.Message)
-	f = mustRun(t, p, Request{Scenario: "silent exit"}).Findings()[0]
+	f = mustRun(t, p, trial.New("silent exit", trial.Source{}, 0)).Findings()[0]
 	require.Equal(t, "the process that ran this plan crashed: exit status 3", f.Message)
 }
 
@@ -273,13 +279,13 @@ func TestAnExitIsAFinding(t *testing.T) {
 func TestAHangIsKilled(t *testing.T) {
 	p, starts := fakePool(t, 1)
 	p.Patience = 300 * time.Millisecond
-	out := mustRun(t, p, Request{Scenario: "hang", Seed: scenarios.Seed{Root: 4}})
+	out := mustRun(t, p, trial.New("hang", trial.Source{Seed: scenarios.Seed{Root: 4}}, 0))
 	require.Equal(t, outcome.Fail, out.Verdict)
 	f := out.Findings()[0]
 	require.Equal(t, "worker-hung", f.Rule)
 	require.Equal(t, "the process that ran this plan hung: it had said nothing for 300ms", f.Message)
 	p.Patience = patience
-	require.Equal(t, outcome.Pass, mustRun(t, p, Request{Scenario: "count", Seed: scenarios.Seed{Root: 1}}).Verdict)
+	require.Equal(t, outcome.Pass, mustRun(t, p, trial.New("count", trial.Source{Seed: scenarios.Seed{Root: 1}}, 0)).Verdict)
 	require.EqualValues(t, 2, starts.Load())
 }
 
@@ -289,19 +295,19 @@ func TestABadPlanIsAnError(t *testing.T) {
 	foreign := scenarios.Servers().Draw(1)
 	foreign.Scenario = "lock"
 	for _, c := range []struct {
-		q        Request
+		q        trial.Trial
 		sentence string
 	}{
-		{Request{Scenario: "nobody"}, errUnknown.Error()},
-		{Request{Scenario: "servers", Plan: json.RawMessage(`{"version":9}`)}, "plan: version is 9; this zoobreak reads 1"},
-		{Request{Scenario: "servers", Plan: foreign.JSON()}, `the plan is for scenario "lock", not for "servers"`},
-		{Request{Scenario: "servers", Seed: scenarios.Seed{Root: 1}, Bugs: []string{"typo"}}, `bugs[0]: scenario servers has no bug "typo"; see: zoobreak list bugs`},
+		{trial.New("nobody", trial.Source{}, 0), errUnknown.Error()},
+		{trial.New("servers", trial.Source{Plan: json.RawMessage(`{"version":9}`)}, 0), "plan: version is 9; this zoobreak reads 1"},
+		{trial.New("servers", trial.Source{Plan: foreign.JSON()}, 0), `the plan is for scenario "lock", not for "servers"`},
+		{trial.New("servers", trial.Source{Seed: scenarios.Seed{Root: 1}, Bugs: []string{"typo"}}, 0), `bugs[0]: scenario servers has no bug "typo"; see: zoobreak list bugs`},
 	} {
 		out, err := p.Run(c.q)
 		require.EqualError(t, err, c.sentence)
 		require.Nil(t, out)
 	}
-	require.Equal(t, outcome.Pass, mustRun(t, p, Request{Scenario: "servers", Seed: scenarios.Seed{Root: 1}}).Verdict)
+	require.Equal(t, outcome.Pass, mustRun(t, p, trial.New("servers", trial.Source{Seed: scenarios.Seed{Root: 1}}, 0)).Verdict)
 	require.EqualValues(t, 1, starts.Load())
 }
 
@@ -315,7 +321,7 @@ func TestNoOutcomeIsLost(t *testing.T) {
 	done := make(chan int)
 	for i, name := range names {
 		go func() {
-			got[i], errs[i] = p.Run(Request{Scenario: name, Seed: scenarios.Seed{Root: uint64(i)}})
+			got[i], errs[i] = p.Run(trial.New(name, trial.Source{Seed: scenarios.Seed{Root: uint64(i)}}, 0))
 			done <- i
 		}()
 	}
@@ -333,7 +339,7 @@ func TestAWorkerThatCannotStartIsAnError(t *testing.T) {
 	p := NewPool(1, func() *exec.Cmd { return exec.Command("/nowhere/zoobreak") })
 	defer p.Close()
 	for range 2 { // the place of the worker is free again
-		_, err := p.Run(Request{Scenario: "count"})
+		_, err := p.Run(trial.New("count", trial.Source{}, 0))
 		require.EqualError(t, err, "worker: cannot start /nowhere/zoobreak: fork/exec /nowhere/zoobreak: no such file or directory")
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/search"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -41,7 +42,7 @@ type Bench struct {
 
 // NewBench returns one that has run nothing yet.
 func NewBench(pool *worker.Pool, budget time.Duration, hunts, shrink int) *Bench {
-	return &Bench{pool, budget, hunts, shrink, newMemory(pool)}
+	return &Bench{pool, budget, hunts, shrink, newMemory(pool.Lab.Workers)}
 }
 
 // Hunt is one hunt for a bug.
@@ -102,7 +103,7 @@ func (b *Bench) hunt(ctx context.Context, bug bugs.Bug, strategy string, seed ui
 	if err != nil {
 		return h, f, err
 	}
-	err = hunt.Search(ctx, b.memory, s, []string{string(bug)}, func(t search.Try, a worker.Answer) bool {
+	err = hunt.Search(ctx, b.memory, s, []string{string(bug)}, func(t search.Try, a trial.Answer) bool {
 		h.Runs++
 		h.CPU, h.Events, h.Ops = h.CPU+a.CPU, h.Events+a.Outcome.Events, h.Ops+a.Outcome.Ops
 		if concerns(a, []string{string(bug)}) {
@@ -134,7 +135,7 @@ func (e *FalseAlarmError) Error() string {
 func (b *Bench) control(f hunt.Found) error {
 	p := *f.Plan
 	p.Bugs = nil
-	out, err := b.Pool.Run(worker.Request{Scenario: p.Scenario, Plan: p.JSON()})
+	out, err := b.Pool.Run(trial.New(p.Scenario, trial.Source{Plan: p.JSON()}, 0))
 	if err != nil {
 		return err
 	}

@@ -6,29 +6,29 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/internal/lab"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
 // servers answer as if some switches were on the way of every run.
 type servers struct {
+	lab.Workers
 	asked []string
 	runs  int
 }
 
-func (*servers) Size() int { return 1 }
-
-func (s *servers) Ask(worker.Request) (worker.Answer, error) {
+func (s *servers) Carry(trial.Order) (trial.Result, error) {
 	s.runs++
-	return worker.Answer{Outcome: &outcome.Outcome{Events: uint64(s.runs)}, CPU: 7, Asked: s.asked}, nil
+	return trial.Result{Answer: trial.Answer{Outcome: &outcome.Outcome{Events: uint64(s.runs)}, CPU: 7, Asked: s.asked}}, nil
 }
 
 func TestOneRunIsForAllBugsThatItCannotShow(t *testing.T) {
 	s := &servers{asked: []string{"a"}}
 	m := newMemory(s)
 	ask := func(plan, bug string) uint64 {
-		a, err := m.Ask(worker.Request{Plan: []byte(plan), Bugs: []string{bug}})
+		a, err := m.Carry(trial.Order{Trial: trial.New("", trial.Source{Plan: []byte(plan), Bugs: []string{bug}}, 0).For(trial.Search)})
 		require.NoError(t, err)
 		require.EqualValues(t, 7, a.CPU, "it costs what it would have cost")
 		return a.Outcome.Events

@@ -27,6 +27,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -418,7 +419,7 @@ func TestALimitIsNamedAndHidesNoBug(t *testing.T) {
 	pool := poolOf(t)
 	for name, c := range limited {
 		t.Run(name, func(t *testing.T) {
-			out, err := pool.RunFresh(worker.Request{Scenario: name, Seed: scenarios.Seed{Root: 1}, History: true})
+			out, err := pool.RunFresh(trial.New(name, trial.Source{Seed: scenarios.Seed{Root: 1}}, trial.History))
 			require.NoError(t, err)
 			var rules []string
 			for _, f := range out.Findings() {
@@ -461,7 +462,7 @@ func TestAHuntNamesTheLimit(t *testing.T) {
 
 func TestAHuntFindsABugBehindASharedConnection(t *testing.T) {
 	pool, s := poolOf(t), scenarioNamed("sharing")
-	out, err := pool.RunFresh(worker.Request{Scenario: s.Name, Seed: scenarios.Seed{Root: 1}})
+	out, err := pool.RunFresh(trial.New(s.Name, trial.Source{Seed: scenarios.Seed{Root: 1}}, 0))
 	require.NoError(t, err)
 	l, _ := out.Undecided()
 	require.Equal(t, history.SharedConnection, l.Kind)

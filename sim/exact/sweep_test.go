@@ -21,7 +21,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/search"
 	"github.com/zoobreak/zoobreak/hunt/shrink"
-	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -44,23 +44,27 @@ func busyOnce(p *guest.Process) {
 	<-p.Context().Done()
 }
 
-// inProcess is a hunt.Runner without workers.
+// inProcess runs trials without workers.
 type inProcess struct {
 	s    *scenarios.Scenario
 	turn chan struct{}
 }
 
-func (inProcess) Size() int { return 1 }
+func (inProcess) Size() int          { return 1 }
+func (inProcess) Abort()             {}
+func (inProcess) Aborted() bool      { return false }
+func (inProcess) Audits() bool       { return false }
+func (inProcess) Notices() io.Writer { return io.Discard }
 
-func (r inProcess) Ask(q worker.Request) (worker.Answer, error) {
+func (r inProcess) Carry(q trial.Order) (trial.Result, error) {
 	r.turn <- struct{}{}
 	defer func() { <-r.turn }()
 	p, err := scenarios.ParsePlan(q.Plan)
 	if err != nil {
-		return worker.Answer{}, err
+		return trial.Result{}, err
 	}
-	out, _ := scenarios.Run(r.s, p, scenarios.Options{CrashPoints: q.CrashPoints})
-	return worker.Answer{Outcome: out}, nil
+	out, _ := scenarios.Run(r.s, p, scenarios.Options{CrashPoints: q.Keep.Has(trial.CrashPoints)})
+	return trial.Result{Answer: trial.Answer{Outcome: out}}, nil
 }
 
 func TestASweepReachesEveryCrashPoint(t *testing.T) {
@@ -69,7 +73,7 @@ func TestASweepReachesEveryCrashPoint(t *testing.T) {
 	strategy, err := search.New(search.Crashes, []*scenarios.Scenario{s}, 1)
 	require.NoError(t, err)
 	var want, fired []string
-	take := func(try search.Try, a worker.Answer) (enough bool) {
+	take := func(try search.Try, a trial.Answer) (enough bool) {
 		if want == nil {
 			want = pointsOf(a.Outcome.CrashPoints)
 		} else if strings.HasSuffix(try.Plan.Seed, search.Crashes) && a.Outcome.Faults[0].Fired == 1 {

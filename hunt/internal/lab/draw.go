@@ -39,17 +39,13 @@ func (r *Runner) Draw(t trial.Trial) (*scenarios.Plan, error) {
 
 // drawInWorker asks a second worker if the first is lost. Taking that for a seed without the run could hide a failure.
 func (r *Runner) drawInWorker(t trial.Trial) (trial.Planning, error) {
-	t.Purpose, t.Fresh, t.Until = trial.Draw, false, 1
-	t.Keep = t.Keep&^(trial.Observation|trial.FullObservation) | trial.History
+	t.Purpose, t.Fresh = trial.Draw, false
 	x, err := r.Run(t)
 	if err == nil && x.Lost {
 		x, err = r.Run(t)
 	}
-	switch {
-	case err == nil && x.Lost:
+	if err == nil && x.Lost {
 		err = errors.New("the worker of " + t.Of.Name + " ended before it had drawn a plan")
-	case err == nil && x.Outcome != nil && t.Try.Pattern == "": // a test that is built with an earlier release has begun the run instead
-		x.Planning = trial.Planning{Drawn: x.Outcome.Plan, Outline: planner.Outline{Exists: true}}
 	}
 	return x.Planning, err
 }

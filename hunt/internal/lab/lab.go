@@ -4,7 +4,6 @@ import (
 	"context"
 	"io"
 	"sync"
-	"time"
 
 	"github.com/zoobreak/zoobreak/hunt/trial"
 )
@@ -13,21 +12,13 @@ import (
 type Workers interface {
 	Size() int
 	// Carry makes exactly the run that is ordered. A worker that crashes or hangs gives a result, and no error.
-	Carry(Order) (trial.Result, error)
+	Carry(trial.Order) (trial.Result, error)
 	// Abort makes all runs end as crashes.
 	Abort()
 	Aborted() bool
 	// Audits reports whether runs are to be compared with those of new processes. That is pointless after Abort.
 	Audits() bool
 	Notices() io.Writer
-}
-
-// Order is a trial as the workers get it. Its Fresh decides the process.
-type Order struct {
-	trial.Trial
-	Deadline time.Time // if set, the run ends then with trial.ErrDeadline
-	Loops    []string  // see worker.Request
-	Last     bool      // its worker will not be reused
 }
 
 // Lab is what the runs on one set of workers have shown, in all its hunts.

@@ -107,7 +107,7 @@ func (r *Runner) perform(t trial.Trial) (x trial.Result, err error) {
 // send gives one request to the workers, and counts it.
 func (r *Runner) send(t trial.Trial, isolated bool) (trial.Result, error) {
 	r.mu.Lock()
-	order := Order{Trial: t, Loops: slices.Clone(r.loops), Last: isolated}
+	order := trial.Order{Trial: t, Loops: slices.Clone(r.loops), Last: isolated}
 	r.mu.Unlock()
 	if r.deadline != nil {
 		order.Deadline = r.deadline()
