@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/spelling"
 )
 
 const variablePrefix = "ZOOBREAK_"
@@ -46,7 +48,7 @@ func nearestVariable(variable string) string {
 	}
 	name := nameOf(variable)
 	for _, r := range Rows {
-		if prefix, ends := strings.CutSuffix(name, r.Name); ends && distance(prefix, nameOf(variablePrefix)) <= 1 {
+		if prefix, ends := strings.CutSuffix(name, r.Name); ends && spelling.Distance(prefix, nameOf(variablePrefix)) <= 1 {
 			return VariableOf(r.Name)
 		}
 	}

@@ -60,3 +60,13 @@ func TestARestrictionThatIsNotEnforcedStopsTheStart(t *testing.T) {
 		require.Empty(t, warnings, line)
 	}
 }
+
+func TestAMisspelledKeyStopsTheStart(t *testing.T) {
+	for typed, meant := range map[string]string{
+		"clientportaddress": "clientPortAddress", "-Dzookeeper.clientPortAddress": "clientPortAddress", "clientPortAdress": "clientPortAddress",
+		"sslquorum": "sslQuorum", "sslQourum": "sslQuorum", "ssl.keyStorr.location": "ssl.keyStore.location", "client_port": "clientPort",
+	} {
+		_, _, err := build(t, minimal+typed+"=true")
+		require.EqualError(t, err, "zoo.cfg:3: "+typed+": there is no such setting; did you mean "+meant+"?")
+	}
+}

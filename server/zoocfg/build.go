@@ -2,10 +2,12 @@ package zoocfg
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/lib/spelling"
 	"github.com/zoobreak/zoobreak/server"
 )
 
@@ -86,17 +88,31 @@ func (b *builder) take(s Setting) error {
 	}
 	why, known := without(s)
 	if !known {
-		why = "there is no such setting; it is ignored"
-		for key := range keys {
-			if strings.EqualFold(key, s.Key) {
-				why += " (keys are case-sensitive: write " + key + ")"
-			}
+		if meant := intendedKey(s.Key); meant != "" { // to ignore it could leave a port open, or traffic unencrypted
+			return fmt.Errorf("%s: %s: there is no such setting; did you mean %s?", s.Where, printable(s.Key), meant)
 		}
+		why = "there is no such setting; it is ignored"
 	}
 	if why != "" {
 		b.warn(s, why)
 	}
 	return nil
+}
+
+// intendedKey returns the supported key of which an unknown one is a misspelling, or "". The limit is tight, because a zoo.cfg may
+// have keys of plugins and of newer releases.
+func intendedKey(unknown string) string {
+	byFolded := map[string]string{}
+	for key := range keys {
+		byFolded[foldKey(key)] = key
+	}
+	folded := foldKey(unknown)
+	return byFolded[spelling.Closest(folded, slices.Sorted(maps.Keys(byFolded)), min(len(folded)/12+1, 2))]
+}
+
+// foldKey removes letter case, and the prefixes that a key has on a Java command line.
+func foldKey(key string) string {
+	return strings.TrimPrefix(strings.TrimPrefix(strings.ToLower(key), "-d"), "zookeeper.")
 }
 
 func (b *builder) finish() error {

@@ -66,7 +66,7 @@ func isBuiltInProvider(class string) bool {
 // checkRestriction reports whether a setting is a restriction, and fails unless the server meets it. It also recognizes
 // a key in another letter case, or with the -D of a Java command line. The error omits the value, which may be a password.
 func checkRestriction(s Setting) (found bool, err error) {
-	key := strings.TrimPrefix(strings.TrimPrefix(strings.ToLower(s.Key), "-d"), "zookeeper.")
+	key := foldKey(s.Key)
 	matches := func(pattern string) bool {
 		pattern = strings.ToLower(pattern)
 		return key == pattern || strings.HasSuffix(pattern, ".") && strings.HasPrefix(key, pattern)

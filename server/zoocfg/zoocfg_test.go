@@ -81,10 +81,10 @@ func TestTheClientsAddressMayBeInTheServersLine(t *testing.T) {
 }
 
 func TestWarningsNameTheLine(t *testing.T) {
-	_, warnings, err := build(t, "dataDir=/d\n\nclientPrt=1\ndataLogDir=/e\npeerType=observer\nforceSync=no\nautopurge.purgeInterval=1\n4lw.commands.whitelist=srvr,kill\n")
+	_, warnings, err := build(t, "dataDir=/d\n\ncolor=red\ndataLogDir=/e\npeerType=observer\nforceSync=no\nautopurge.purgeInterval=1\n4lw.commands.whitelist=srvr,kill\n")
 	require.NoError(t, err)
 	require.Equal(t, []string{
-		"zoo.cfg:3: clientPrt: there is no such setting; it is ignored",
+		"zoo.cfg:3: color: there is no such setting; it is ignored",
 		"zoo.cfg:4: dataLogDir: log and snapshots are both in the dataDir",
 		"zoo.cfg:5: peerType: the role is part of the server's line",
 		"zoo.cfg:6: forceSync: a write is always synced before it is acknowledged",
@@ -164,8 +164,7 @@ quorumListenOnAllIPs=true
 		"zookeeper.forceSync=no":                "a write is always synced before it is acknowledged",
 		"leaderServes=no":                       "a leader serves clients like the others",
 		"metricsProvider.className=a.b.C":       "metrics are at the admin endpoint: admin.enableServer, then /metrics",
-		"ssl.keyStorr.location=x":               "there is no such setting; it is ignored",
-		"clientportaddress=127.0.0.1":           "there is no such setting; it is ignored (keys are case-sensitive: write clientPortAddress)",
+		"superUser.1=x":                         "there is no such setting; it is ignored",
 		"autopurge.snapRetainCount=1":           "1 is below the minimum; 3 is used",
 		"server.1=a:1:2|b:1:2":                  "multiple addresses are not supported; only the first is used",
 		"ssl.crl=false":                         "",
