@@ -29,6 +29,8 @@ type serveFlags struct {
 	importDir, importLog string
 	version, jaas        string
 	servers, set         []string
+
+	temporary string // the data directory of --dev, which any dataDir overrides
 }
 
 func serveCommand() *cobra.Command {
@@ -40,7 +42,7 @@ func serveCommand() *cobra.Command {
 		Example: "  zoobreak serve --dev\n  zoobreak serve zoo.cfg\n  zoobreak serve --data d1 --client 127.0.0.1:2181 --id 1 --server 1=127.0.0.1:2888:3888 --server 2=127.0.0.1:2889:3889 --server 3=127.0.0.1:2890:3890",
 		RunE:    func(c *cobra.Command, files []string) error { return serve(c, f, files) },
 	}
-	c.Flags().BoolVar(&f.dev, "dev", false, "run one development server on loopback, with all four-letter words and the admin\nendpoint; its data is temporary unless --data is given")
+	c.Flags().BoolVar(&f.dev, "dev", false, "run one development server on loopback, with all four-letter words and the admin\nendpoint; its data is temporary unless --data or dataDir is given")
 	c.Flags().BoolVar(&f.faults, "faults", false, "with --dev: let tests inject faults over HTTP on loopback, using the printed token")
 	c.Flags().StringVar(&f.data, "data", "", "data directory (dataDir)")
 	c.Flags().StringVar(&f.client, "client", "", "HOST:PORT for clients (clientPortAddress, clientPort); port 0 picks a free port")
@@ -67,7 +69,7 @@ func (f *serveFlags) settings(files []string) (all []zoocfg.Setting, err error) 
 		add("--dev", "4lw.commands.whitelist", "*")
 		add("--dev", "admin.enableServer", "true")
 		add("--dev", "admin.serverPort", "0")
-		add("--dev", "dataDir", f.data)
+		add("--dev", "dataDir", cmp.Or(f.data, f.temporary))
 	}
 	for _, name := range files {
 		read, err := zoocfg.ReadFile(name)
@@ -137,10 +139,10 @@ func serve(c *cobra.Command, f serveFlags, files []string) error {
 		return usage("--faults is for development: it needs --dev")
 	}
 	if f.dev && f.data == "" {
-		if f.data, err = os.MkdirTemp("", "zoobreak-dev-"); err != nil {
+		if f.temporary, err = os.MkdirTemp("", "zoobreak-dev-"); err != nil {
 			return internal(err)
 		}
-		defer os.RemoveAll(f.data)
+		defer os.RemoveAll(f.temporary)
 	}
 	settings, err := f.settings(files)
 	if err != nil {

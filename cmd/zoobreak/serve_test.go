@@ -93,6 +93,19 @@ func TestServeDev(t *testing.T) {
 	require.NoDirExists(t, strings.Fields(dir)[0], "what nobody named goes with the server")
 }
 
+func TestServeDevKeepsTheDataDirThatIsSet(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "zoo.cfg")
+	require.NoError(t, os.WriteFile(file, []byte("dataDir="+t.TempDir()), 0o600))
+	for _, source := range []string{file, "--set=dataDir=" + t.TempDir()} {
+		for _, want := range []error{nil, zk.ErrNodeExists} {
+			s := launch(t, "--dev", "--client", "127.0.0.1:0", source)
+			_, err := client(t, s.connect).Create("/a", nil, 0, zk.WorldACL(zk.PermAll))
+			require.Equal(t, want, err, source)
+			require.Equal(t, 0, s.end(syscall.SIGTERM))
+		}
+	}
+}
+
 func TestServeIsReadyInJSON(t *testing.T) {
 	s := launch(t, "--dev", "--client", "127.0.0.1:0", "--json", "--log", "json")
 	ready := result{out: s.connect + "\n"}.lines(t)[0]
@@ -124,10 +137,10 @@ func TestServeSurvivesKill(t *testing.T) {
 func TestServeReadsAZooCfg(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "zoo.cfg")
-	require.NoError(t, os.WriteFile(file, []byte("dataDir="+dir+"\ntickTime=500\nclientPrt=1\n"), 0o600))
+	require.NoError(t, os.WriteFile(file, []byte("dataDir="+dir+"\ntickTime=500\ncolor=red\n"), 0o600))
 	s := launch(t, file, "--client", "127.0.0.1:0", "--set", "4lw.commands.whitelist=conf")
 	require.Equal(t, 0, s.end(syscall.SIGTERM))
-	require.Contains(t, s.stderr.String(), file+":3: clientPrt: there is no such setting; it is ignored")
+	require.Contains(t, s.stderr.String(), file+":3: color: there is no such setting; it is ignored")
 }
 
 func TestServeRefuses(t *testing.T) {
