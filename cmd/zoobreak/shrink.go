@@ -44,6 +44,9 @@ func shrinkCommand() *cobra.Command {
 }
 
 func shrink(c *cobra.Command, path string, flags shrinkFlags) error {
+	if usertest.IsHandwritten(flags.test) {
+		return usage("--test: %s has text that zoobreak did not write, so it is not replaced", flags.test)
+	}
 	s, err := openSaved(c, path, runtime.NumCPU())
 	if err != nil {
 		return err

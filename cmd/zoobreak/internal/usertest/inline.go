@@ -5,7 +5,9 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/hunt"
@@ -41,6 +43,19 @@ func %s(t *testing.T) {
 	zootest.Run(t, plan, %s)
 }
 `, pkg, imports, simulator, name, r.Signature, name, "`"+plan+"`", hunt)
+}
+
+// inlined matches all that inline returns, and nothing that has more.
+var inlined = regexp.MustCompile(`^package \S+\s+import \([^)]*\)\s+// \S+ runs the plan that showed .*\s+func \S+\(t \*testing\.T\) \{\s+` +
+	"const plan = `[^`]*`" + `\s+zootest\.Run\(t, plan, .*\)\s+\}\s*$`)
+
+// IsHandwritten reports whether a file has text other than a test of Inline.
+func IsHandwritten(file string) bool {
+	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() || info.Size() == 0 {
+		return false
+	}
+	text, err := os.ReadFile(file)
+	return err != nil || !inlined.Match(text)
 }
 
 // packageOf names the package in which a test function is: a directory has two.
