@@ -223,11 +223,8 @@ func (a *Archive) Make(lists [][]byte) error {
 	if dump.Dir, dump.Env = a.dir, []string{}; a.classPath != "" {
 		dump.Args = append(dump.Args, "-cp", a.classPath)
 	}
-	if lifeline.Run(dump) != nil {
-		os.Remove(made)
-		if err := os.WriteFile(made, nil, 0o666); err != nil {
-			return err
-		}
+	if err := lifeline.Run(dump); err != nil { // the cause, such as a full disk, may pass, so the failure is not cached
+		return err
 	}
 	pruneArchives(filepath.Dir(a.file))
 	// Of two workers the first wins, so that all runs use one archive.
