@@ -90,7 +90,7 @@ func SaveAnalysis(dir string, a *reports.Analysis) error {
 
 // dropAnalysis removes what was found out about another run with the same signature, whose directory the finding takes over.
 func (f *Found) dropAnalysis(dir string) error {
-	var old Record
+	var old reports.Record
 	if readJSON(filepath.Join(dir, FindingFile), &old) != nil || old.Digest == f.Outcome.Digest {
 		return nil
 	}

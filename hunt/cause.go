@@ -59,7 +59,7 @@ func (f *Found) confirmCause(r *lab.Runner) {
 	if f.Outcome.History == nil || !f.profile().Guests || len(f.Plan.Faults) == 0 || len(f.Plan.Faults) > maxSuspectedFaults {
 		return
 	}
-	report := reports.Finding{Outcome: f.Outcome, Finding: f.Finding}
+	report := reports.Finding{Outcome: f.Outcome, Record: reports.Record{Finding: f.Finding}}
 	position := report.SuspectFault()
 	i := slices.IndexFunc(f.Outcome.History.Facts, func(x history.Fact) bool { return x.Seq == position && x.Fault != nil })
 	if i < 0 {

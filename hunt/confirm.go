@@ -10,9 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
-// Unconfirmed reports whether the plan was replayed, and never showed the finding in a new process.
-func (f *Found) Unconfirmed() bool { return f.Of > 0 && f.Reproduced == 0 }
-
 // isRefuted reports whether that is so for real processes, whose replays differ from a run only through its snapshot.
 func (f *Found) isRefuted() bool { return f.profile().Processes && f.Unconfirmed() }
 

@@ -18,7 +18,7 @@ import (
 func (g *regression) lost(replay *outcome.Outcome) (lost []string) {
 	var saved Repro
 	if g.record != nil {
-		saved.Signature, saved.Fired = g.record.Finding.Signature, g.record.fired
+		saved.Signature, saved.Fired = g.record.Finding.Signature, g.record.Fired
 	}
 	for _, clause := range saved.Missing(replay) {
 		lost = append(lost, fmt.Sprintf("the fault %q no longer fires", clause))
@@ -37,7 +37,7 @@ func (g *regression) hasDrifted(replay *outcome.Outcome, lost []string) bool {
 
 // precondition returns the one that this very plan is known to have reached, or "".
 func (g *regression) precondition() string {
-	if g.record == nil || g.edited || !g.record.reached {
+	if g.record == nil || g.edited || !g.record.Reached {
 		return ""
 	}
 	return card.Threat(g.record.Finding.Rule)

@@ -24,29 +24,29 @@ import (
 //	Open      reads the directory back, so that a report shows only what was saved
 //	Render    writes the reports
 //
-// Record, Repro and Told are what the formats of a directory, a saved plan and a campaign's result keep of it.
+// Found holds the live scenario, plans and run, which triage still changes. Its method Record gives the value that is stored
+// and reported. Repro and Told are the excerpts that a saved plan and a hunt's result store.
 type Found struct {
-	Scenario   *scenarios.Scenario
-	Finding    outcome.Finding
-	Seed       scenarios.Seed // of the first run that showed it
-	Original   *scenarios.Plan
-	Plan       *scenarios.Plan
-	Outcome    *outcome.Outcome // of the shrunk plan, with history
-	Reproduced int
-	Of         int
+	Scenario *scenarios.Scenario
+	Finding  outcome.Finding
+	Seed     scenarios.Seed // of the first run that showed it
+	Original *scenarios.Plan
+	Plan     *scenarios.Plan
+	Outcome  *outcome.Outcome // of the shrunk plan, with history
+	reports.Replays
 	Mismatches int      // repeats of an exact scenario with another digest
 	Runs       int      // that shrinking took
 	Variants   int      // runs of the campaign with this signature
 	Package    string   // of the test that it is of; empty: of a scenario
 	Tags       []string // the build tags of that test
 	Command    string   // what replays it, if zoobreak replay does not
-	Arguments  []string // see Record
+	Arguments  []string // see reports.Record
 
 	Shrinking []reports.ShrinkStep
 	Card      reports.Table // of the hunt that found it
 	Notes     []string      // about how it was run or replayed, for its report
 
-	OnlyWithFaults []uint64 // see reports.Finding
+	OnlyWithFaults []uint64 // see reports.Record
 
 	of    trial.Profile // see profile
 	clues *shrink.Clues // of the run that showed it; may be nil
@@ -74,7 +74,7 @@ func (f *Found) profile() trial.Profile {
 	return f.of.With(f.Plan)
 }
 
-// commands returns the value of Record.Commands.
+// commands returns the value of reports.Record.Commands.
 func (f *Found) commands() []outcome.Command {
 	return scenarios.CommandsOf(f.Scenario, f.Outcome)
 }

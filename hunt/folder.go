@@ -21,7 +21,7 @@ import (
 // still shows when the plan has drifted.
 func ReproOf(path string) (*Repro, error) {
 	r, err := LoadRepro(path)
-	if err != nil || r.Signature != "" || r.beside == nil || r.beside.Edited(r.Plan) {
+	if err != nil || r.Signature != "" || r.beside == nil || Edited(r.Plan, r.beside.PlanSum) {
 		return r, err
 	}
 	x := r.beside

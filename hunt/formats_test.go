@@ -25,7 +25,7 @@ type format struct {
 }
 
 var formats = []format{
-	{"finding.json", "One object: the finding, and how reliably it replays.", []string{". Record", "../history/outcome Finding", "../history/outcome Mismatch", "../history Site", "../reports Table"}},
+	{"finding.json", "One object: the finding, and how reliably it replays.", []string{"../reports Record", "../history/outcome Finding", "../history/outcome Mismatch", "../history Site", "../reports Table"}},
 	{"plan.json, original.json", "Each file has one plan: `plan.json` after shrinking, and `original.json` before. You can edit either, and give it to `zoobreak replay` or `run --plan`.", []string{".. Plan", "../scenarios/resolved Root", "../history/recorded Checkout", "../workloads Op", "../sim/fault Clause"}},
 	{"outcome.json", "One object: the result of running the plan.", []string{"../history/outcome Outcome", "../history/outcome Check", "../history/outcome FaultCount"}},
 	{"history.jsonl", "One line per record, in order: `{\"op\": ...}`, `{\"fact\": ...}`, `{\"frame\": ...}`, `{\"disk\": ...}`, `{\"exchange\": ...}` or `{\"half_open\": ...}`. An `op` is a client operation, and a `fact` is an event of a server or of the simulator. A `frame` is a packet, and `disk` is a request to a guest's disk. An `exchange` is some traffic of a cluster's client, and `half_open` is a connection that outlived the server's end. A run with guests also has one line `{\"annotations\": ...}`, with the arguments of their requests and their call sites. The first line may be `{\"initial\": ...}`, with the state of ZooKeeper before the run. The last is `{\"end\": ...}`, which says when and how the run ended. Instants are nanoseconds since the start of the run.", []string{"../history Op", "../history Detail", "../history Part", "../history Stat", "../history Grant", "../history Fact", "../history Fault", "../history Target", "../history Hosts", "../history ServiceEvent", "../history Frame", "../history Exchange", "../history HalfOpen", "../history DiskEvent", "../history Disk", "../history DiskLoss", "../history DiskDamage"}},
@@ -87,6 +87,9 @@ func fields(t *testing.T, dir, typ, table string) (rows string) {
 			spec, ok := n.(*ast.TypeSpec)
 			if ok && spec.Name.Name == typ && !strings.HasSuffix(file, "_test.go") {
 				for _, x := range spec.Type.(*ast.StructType).Fields.List {
+					if embedded, ok := x.Type.(*ast.Ident); ok && x.Names == nil && x.Tag == nil {
+						rows += fields(t, dir, embedded.Name, table)
+					}
 					rows += row(x, table)
 				}
 			}

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/reports"
 )
 
 // Gather copies the findings of the table to out, and from then on knows them there: the shards' directories may go.
@@ -62,7 +63,7 @@ func (f Told) CopyTo(out string) error {
 
 // keptIn says why a directory is not that of the finding, if it is not: all runs with its signature have the same name.
 func (f Told) keptIn(dir string) error {
-	var r Record
+	var r reports.Record
 	if err := readJSON(filepath.Join(dir, FindingFile), &r); err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -66,7 +67,7 @@ func runOf(scenario string, seed, luck uint64) hunt.Run {
 
 func toldOf(x hunt.Run, s hunt.Sight, of int) hunt.Told {
 	return hunt.Told{
-		Scenario: x.Scenario, Seed: x.Seed, Exact: x.Exact, Digest: "d", Plan: json.RawMessage(`{}`), Of: of, Reproduced: of, Dir: "dir",
+		Scenario: x.Scenario, Seed: x.Seed, Exact: x.Exact, Digest: "d", Plan: json.RawMessage(`{}`), Replays: reports.Replays{Of: of, Reproduced: of}, Dir: "dir",
 		Finding: outcome.Finding{Signature: s.Signature, Checker: s.Checker, Rule: s.Rule, Class: s.Class},
 	}
 }

@@ -22,7 +22,7 @@ import (
 
 // Open reads the directory of a finding, of this version or an older one, as reports render it.
 func Open(dir string) (f reports.Finding, err error) {
-	var record Record
+	var record reports.Record
 	if err := readJSON(filepath.Join(dir, FindingFile), &record); err != nil {
 		return f, err
 	}
@@ -31,7 +31,7 @@ func Open(dir string) (f reports.Finding, err error) {
 		return f, err
 	}
 	upgradePanic(&record.Finding)
-	f = record.report(o)
+	f = reportOf(record, o)
 	if err := readJSON(filepath.Join(dir, AnalysisFile), &f.Analysis); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return f, err
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
@@ -22,7 +23,7 @@ import (
 type regression struct {
 	neighbors.Options
 	plan   *scenarios.Plan
-	record *Record           // nil if the plan does not say what it showed
+	record *reports.Record   // nil if the plan does not say what it showed
 	stored *neighbors.Stored // may be nil
 	edited bool              // since it was saved
 	strict bool
@@ -55,12 +56,12 @@ func (r *Repro) regression(ctx context.Context, pool *worker.Pool, o neighbors.O
 	return newRegression(r.Plan, r.record(), r.Neighbors, o).on(runnerOf(ctx, pool), exact)
 }
 
-func newRegression(p *scenarios.Plan, record *Record, stored *neighbors.Stored, o neighbors.Options) *regression {
+func newRegression(p *scenarios.Plan, record *reports.Record, stored *neighbors.Stored, o neighbors.Options) *regression {
 	asSaved := *p
 	if stored.Unshrunk() != nil { // renaming its test is no edit
 		asSaved.Scenario = stored.Original.Scenario
 	}
-	g := &regression{Options: o, plan: p, record: record, edited: record != nil && record.Edited(p) && record.Edited(&asSaved)}
+	g := &regression{Options: o, plan: p, record: record, edited: record != nil && Edited(p, record.PlanSum) && Edited(&asSaved, record.PlanSum)}
 	g.strict = o.Scenario != nil && o.Scenario.Settings.Strict != 0
 	if !g.edited { // otherwise the rate and the original are those of another plan
 		g.stored = stored

@@ -2,6 +2,7 @@ package hunt
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"os"
@@ -23,35 +24,27 @@ const (
 
 // Report returns the finding as reports render it. Command is what replays it.
 func (f *Found) Report(command string) reports.Finding {
-	r := f.Record().report(f.Outcome)
+	r := reportOf(f.Record(), f.Outcome)
 	r.Command = command
 	return r
 }
 
-// report is what Found.Report returns, and what Open reads.
-func (r Record) report(o *outcome.Outcome) reports.Finding {
-	program := r.Program
-	if program == "" {
-		program = r.Scenario
-	}
+// reportOf joins a record and its run, for Found.Report and Open alike.
+func reportOf(r reports.Record, o *outcome.Outcome) reports.Finding {
+	f := reports.Finding{Record: r, Outcome: o, Versions: r.Go, Severity: card.Severity(r.Finding.Rule)}
+	f.Program = cmp.Or(r.Program, r.Scenario)
 	if r.Program != "" && r.Command != "" { // the report of a framework's test shows the test's command, and no zoobreak command
-		r.Arguments = nil
+		f.Arguments = nil
 	}
-	versions := r.Go
 	if r.Zoobreak != "" {
-		versions = "zoobreak " + r.Zoobreak + ", " + r.Go
+		f.Versions = "zoobreak " + r.Zoobreak + ", " + r.Go
 	}
 	if o.Tier == "" { // a lost worker could not say
 		known := *o
 		known.Exact, known.Tier = r.Exact, r.Tier
-		o = &known
+		f.Outcome = &known
 	}
-	return reports.Finding{
-		Outcome: o, Finding: r.Finding, Program: program, Versions: versions,
-		Reproduced: r.Reproduced, Of: r.Of, Mismatches: r.Mismatches, ShrunkFrom: reports.Size(r.ShrunkFrom), ShrunkTo: reports.Size(r.ShrunkTo),
-		ShrinkRuns: r.ShrinkRuns, Notes: r.Notes, Command: r.Command, Severity: card.Severity(r.Finding.Rule), Card: r.Card,
-		OnlyWithFaults: r.OnlyWithFaults, Arguments: r.Arguments,
-	}
+	return f
 }
 
 // notes are the caveats that a reader must know.

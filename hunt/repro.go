@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/host/inputs"
 )
@@ -32,23 +33,23 @@ type Repro struct {
 	Class     outcome.Class `json:"class,omitempty"`
 	Signature string        `json:"signature,omitempty"`
 	Digest    string        `json:"digest,omitempty"`   // of the run that showed it
-	PlanSum   string        `json:"plan_sum,omitempty"` // see Record
+	PlanSum   string        `json:"plan_sum,omitempty"` // see reports.Record
 	Tier      string        `json:"tier,omitempty"`
 	Fired     []string      `json:"fired,omitempty"`   // the faults that took place in that run
 	Reached   bool          `json:"reached,omitempty"` // that run, of real processes, reached the precondition of the rule
 	Engine    int           `json:"engine,omitempty"`  // scenarios.Engine; absent means 1
 	Go        string        `json:"go,omitempty"`
 	Zoobreak  string        `json:"zoobreak,omitempty"`
-	Inputs    *inputs.Sums  `json:"inputs,omitempty"` // those of Record, packed
+	Inputs    *inputs.Sums  `json:"inputs,omitempty"` // those of reports.Record, packed
 
-	// Settings are those of Record.
+	// Settings are those of reports.Record.
 	Settings map[string]string `json:"settings,omitzero"`
 
 	Plan *scenarios.Plan `json:"plan"`
 	// Neighbors helps to find the failure again after the code has changed. Only a plan that was kept has it.
 	Neighbors *neighbors.Stored `json:"neighbors,omitempty"`
 
-	beside *Record // what the directory of a finding says of its plan, if that is where the plan is
+	beside *reports.Record // what the directory of a finding says of its plan, if that is where the plan is
 }
 
 // Repro returns what is kept of the finding for a test of a package.
@@ -98,7 +99,7 @@ func LoadRepro(path string) (*Repro, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	var record Record
+	var record reports.Record
 	if filepath.Base(path) == PlanFile && readJSON(filepath.Join(filepath.Dir(path), FindingFile), &record) == nil {
 		if r.beside = &record; record.Package != "" {
 			r.Package, r.Tags, r.Tier = record.Package, record.Tags, record.Tier
@@ -206,13 +207,13 @@ func Refused(path string, err error) error {
 }
 
 // record is what a plan says of its finding, if it says anything.
-func (r *Repro) record() *Record {
+func (r *Repro) record() *reports.Record {
 	if r.Signature == "" {
 		return r.beside
 	}
-	return &Record{
+	return &reports.Record{
 		Version: 1, Scenario: r.Plan.Scenario, Finding: outcome.Finding{Rule: r.Rule, Class: r.Class, Signature: r.Signature},
 		Digest: r.Digest, PlanSum: r.PlanSum, Exact: r.Digest != "" && r.Tier == "exact", Tier: r.Tier, Engine: r.Engine, Go: r.Go, Zoobreak: r.Zoobreak,
-		Inputs: r.Inputs, Settings: r.Settings, fired: r.Fired, reached: r.Reached,
+		Inputs: r.Inputs, Settings: r.Settings, Fired: r.Fired, Reached: r.Reached,
 	}
 }

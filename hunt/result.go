@@ -172,20 +172,19 @@ type Sight struct {
 // Told is a finding that a hunt has told: the run in which it was first seen, and what
 // shrinking made of that run's plan.
 type Told struct {
-	Scenario   string          `json:"scenario"`
-	Seed       scenarios.Seed  `json:"seed"`
-	Exact      bool            `json:"exact"`
-	Processes  bool            `json:"processes,omitempty"` // its guests are real processes
-	Finding    outcome.Finding `json:"finding"`
-	Plan       json.RawMessage `json:"plan"`
-	Digest     string          `json:"digest"` // of the plan
-	Size       scenarios.Size  `json:"size"`
-	Reproduced int             `json:"reproduced"`
-	Of         int             `json:"of"` // 0: told as seen, neither shrunk nor repeated
-	Mismatches int             `json:"mismatches"`
-	Hardest    card.Class      `json:"hardest,omitempty"` // that happens in what is left of it
-	Dir        string          `json:"dir"`               // its directory, in that of the hunt
-	Out        string          `json:"out,omitempty"`     // that of the hunt; in a file, seen from the file, so that both can be moved
+	Scenario  string          `json:"scenario"`
+	Seed      scenarios.Seed  `json:"seed"`
+	Exact     bool            `json:"exact"`
+	Processes bool            `json:"processes,omitempty"` // its guests are real processes
+	Finding   outcome.Finding `json:"finding"`
+	Plan      json.RawMessage `json:"plan"`
+	Digest    string          `json:"digest"` // of the plan
+	Size      scenarios.Size  `json:"size"`
+	reports.Replays
+	Mismatches int        `json:"mismatches"`
+	Hardest    card.Class `json:"hardest,omitempty"` // that happens in what is left of it
+	Dir        string     `json:"dir"`               // its directory, in that of the hunt
+	Out        string     `json:"out,omitempty"`     // that of the hunt; in a file, seen from the file, so that both can be moved
 
 	Shrinking []reports.ShrinkStep `json:"shrinking,omitempty"`
 	// Variant counts the findings with its signature that its hunt has told before it.
@@ -245,7 +244,7 @@ func (f *Found) Told() Told {
 	of := f.profile()
 	return Told{
 		Scenario: f.Scenario.Name, Seed: f.Seed, Exact: of.Exact, Processes: of.Processes, Finding: f.Finding, Plan: compact(f.Plan.JSON()), Digest: f.Outcome.Digest,
-		Size: f.Plan.Size(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches,
+		Size: f.Plan.Size(), Replays: f.Replays, Mismatches: f.Mismatches,
 		Hardest: card.Hardest(f.Outcome.History, f.Outcome), Dir: f.Name(), Shrinking: f.Shrinking, Variant: f.Variant,
 	}
 }

@@ -19,76 +19,35 @@ import (
 	"github.com/zoobreak/zoobreak/net/pcapng"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/sim/host/inputs"
 )
 
 // The files of a finding.
 const (
 	PlanFile     = "plan.json"     // the shrunk plan: what replay needs
 	OriginalFile = "original.json" // as drawn
-	FindingFile  = "finding.json"  // Record
+	FindingFile  = "finding.json"  // reports.Record
 	OutcomeFile  = "outcome.json"  // what the shrunk plan's run came to
 	HistoryFile  = "history.jsonl" // what was seen in it, as history.Log.WriteLines writes it
 	TraceFile    = "trace.jsonl"   // every event of that run, each a TraceEvent
 )
 
-// Record is what is kept about a finding, beside its plan.
-type Record struct {
-	Version    int             `json:"version"`
-	Scenario   string          `json:"scenario"`
-	Program    string          `json:"program,omitempty"` // the test that ran, if the scenario's name does not say
-	Package    string          `json:"package,omitempty"` // of the test, if the scenario is one
-	Tags       []string        `json:"tags,omitempty"`    // the build tags of that test
-	Finding    outcome.Finding `json:"finding"`
-	Digest     string          `json:"digest"`
-	PlanSum    string          `json:"plan_sum,omitempty"` // of the plan that the digest is of: one that was edited since has another
-	Exact      bool            `json:"exact"`
-	Tier       string          `json:"tier"`
-	Reproduced int             `json:"reproduced"`
-	Of         int             `json:"of"`
-	Mismatches int             `json:"mismatches,omitempty"` // replays that differed from the first
-	ShrunkFrom scenarios.Size  `json:"shrunk_from"`
-	ShrunkTo   scenarios.Size  `json:"shrunk_to"`
-	ShrinkRuns int             `json:"shrink_runs"`
-	Engine     int             `json:"engine,omitempty"` // scenarios.Engine; absent means 1
-	Go         string          `json:"go"`
-	Zoobreak   string          `json:"zoobreak,omitempty"` // its version, and revision if known
-	Notes      []string        `json:"notes,omitempty"`    // caveats that a reader must know
-	Command    string          `json:"command,omitempty"`  // what replays it, if zoobreak replay does not
-	Card       reports.Table   `json:"card,omitzero"`      // the verdict card of the hunt that found it
-
-	// Commands identify the programs that ran as real processes. They are never executed.
-	Commands []outcome.Command `json:"commands,omitempty"`
-	// Images has the digests of their container images, by name.
-	Images map[string]string `json:"images,omitempty"`
-	// Arguments end every command that runs the plan: the flags for its servers, and its program. They are printed, never executed.
-	Arguments []string `json:"arguments,omitempty"`
-	// Settings has those of the test on which the verdict depends, by name. It is nil if they are not known.
-	Settings map[string]string `json:"settings,omitzero"`
-	// OnlyWithFaults has the positions in the history of the lines of output that the plan does not print without its faults.
-	OnlyWithFaults []uint64 `json:"only_with_faults,omitzero"`
-	// Inputs identifies the processor, and the real files that real processes read. Only a saved record has it.
-	Inputs *inputs.Sums `json:"inputs,omitempty"`
-
-	fired   []string // the faults that fired in the saved run, if that is known
-	reached bool     // that run is known to have reached the precondition of the rule
-}
-
-// Record returns what is kept about the finding.
-func (f *Found) Record() Record {
+// Record returns the finding as it is stored and reported.
+func (f *Found) Record() reports.Record {
 	confirmed := *f
 	confirmed.confirmDefect() // a finding that was never replayed has no call sites
-	return Record{
-		Version: 1, Scenario: f.Scenario.Name, Program: f.Test, Package: f.Package, Tags: f.Tags, Finding: confirmed.Finding, Digest: f.Outcome.Digest, Exact: f.Scenario.Exact(),
-		Tier: f.Scenario.Tier(), Reproduced: f.Reproduced, Of: f.Of, Mismatches: f.Mismatches, ShrunkFrom: f.Original.Size(), ShrunkTo: f.Plan.Size(),
-		PlanSum: sumOf(f.Plan), ShrinkRuns: f.Runs, Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(), Notes: f.notes(), Command: f.Command, Card: f.Card,
-		OnlyWithFaults: f.OnlyWithFaults, Commands: f.commands(), Images: f.Scenario.System.Digests(), Arguments: f.Arguments,
-		Settings: f.Outcome.Settings,
+	return reports.Record{
+		Version: 1, Scenario: f.Scenario.Name, Program: f.Test, Package: f.Package, Tags: f.Tags,
+		Finding: confirmed.Finding, Digest: f.Outcome.Digest, PlanSum: sumOf(f.Plan),
+		Exact: f.Scenario.Exact(), Tier: f.Scenario.Tier(), Replays: f.Replays, Mismatches: f.Mismatches,
+		ShrunkFrom: reports.Size(f.Original.Size()), ShrunkTo: reports.Size(f.Plan.Size()), ShrinkRuns: f.Runs,
+		Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(),
+		Notes: f.notes(), Command: f.Command, Card: f.Card, Arguments: f.Arguments, OnlyWithFaults: f.OnlyWithFaults,
+		Commands: f.commands(), Images: f.Scenario.System.Digests(), Settings: f.Outcome.Settings,
 	}
 }
 
-// Edited reports whether a plan is known to be another than the one that the record is of. Older records do not know.
-func (r *Record) Edited(p *scenarios.Plan) bool { return r.PlanSum != "" && r.PlanSum != sumOf(p) }
+// Edited reports whether a plan differs from the one that was saved with planSum. Older files have no sum, and count as unedited.
+func Edited(p *scenarios.Plan, planSum string) bool { return planSum != "" && planSum != sumOf(p) }
 
 // sumOf leaves out the checkout and the architecture, which saving sets.
 func sumOf(p *scenarios.Plan) string {
@@ -202,7 +161,7 @@ func MakeOut(out string) error { return ownfiles.MakeDir(out, ownfiles.Output) }
 func WriteFile(name string, data []byte) error { return ownfiles.WriteFile(name, data) }
 
 // LoadPlan reads a plan as LoadRepro does, and with it what is known of its finding; record is nil if nothing is.
-func LoadPlan(path string) (p *scenarios.Plan, record *Record, err error) {
+func LoadPlan(path string) (p *scenarios.Plan, record *reports.Record, err error) {
 	r, err := LoadRepro(path)
 	if err != nil {
 		return nil, nil, err
@@ -212,12 +171,12 @@ func LoadPlan(path string) (p *scenarios.Plan, record *Record, err error) {
 	if _, err := os.Stat(file); err != nil || IsLine(path) || filepath.Base(path) != PlanFile {
 		return r.Plan, r.record(), nil
 	}
-	record = &Record{}
+	record = &reports.Record{}
 	if err := readJSON(file, record); err != nil {
 		return nil, nil, err
 	}
 	if o := new(outcome.Outcome); len(record.Commands) > 0 && readJSON(filepath.Join(filepath.Dir(path), OutcomeFile), o) == nil { // without it, drift goes unnoticed
-		record.fired, record.reached = Fired(o), reached(o, card.Threat(record.Finding.Rule))
+		record.Fired, record.Reached = Fired(o), reached(o, card.Threat(record.Finding.Rule))
 	}
 	return r.Plan, record, nil
 }

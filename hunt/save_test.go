@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -22,7 +23,7 @@ func aFinding() *hunt.Found {
 	plan.Faults = plan.Faults[:1]
 	f := outcome.Finding{Checker: "durability", Rule: "Acked-Write", Class: outcome.Bug, Signature: "acked-write: <lost>", Message: "a & b"}
 	return &hunt.Found{
-		Scenario: s, Finding: f, Original: original, Plan: &plan, Reproduced: 2, Of: 3, Mismatches: 1, Runs: 7,
+		Scenario: s, Finding: f, Original: original, Plan: &plan, Replays: reports.Replays{Reproduced: 2, Of: 3}, Mismatches: 1, Runs: 7,
 		Outcome: &outcome.Outcome{Scenario: "servers", Seed: "3", Exact: true, Digest: "00000000deadbeef", Checks: []outcome.Check{{Name: "durability", Findings: []outcome.Finding{f}}}},
 	}
 }

@@ -18,6 +18,6 @@ func TestPlansOfEarlierEnginesDoNotCountAsEdited(t *testing.T) {
 	for _, file := range files {
 		r, err := LoadRepro(file)
 		require.NoError(t, err)
-		require.False(t, r.record().Edited(r.Plan), file)
+		require.False(t, Edited(r.Plan, r.record().PlanSum), file)
 	}
 }

@@ -54,7 +54,7 @@ var ofOneRun = []string{HistoryFile, TraceFile, pcapng.File, AnalysisFile, repor
 
 // keepAnalysis copies the analysis of the same run. It is lost if that fails, and analyse makes it again.
 func (f *Found) keepAnalysis(from, to string) {
-	var old Record
+	var old reports.Record
 	if readJSON(filepath.Join(from, FindingFile), &old) != nil || old.Digest != f.Outcome.Digest {
 		return
 	}
@@ -93,7 +93,7 @@ func exchangeInSteps(staged, dir string) error {
 func (f *Found) SavedIn(out string) bool {
 	dir := filepath.Join(out, f.Name())
 	original, _ := os.ReadFile(filepath.Join(dir, OriginalFile))
-	var old Record
+	var old reports.Record
 	return bytes.Equal(original, f.Original.JSON()) && readJSON(filepath.Join(dir, FindingFile), &old) == nil &&
 		reflect.DeepEqual(old.Commands, f.commands()) && reflect.DeepEqual(old.Images, f.Scenario.System.Digests())
 }

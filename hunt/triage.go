@@ -158,7 +158,7 @@ func (t Triager) triage(of trial.Profile, p *scenarios.Plan, signature string) (
 // shrinkAndConfirm replays the best plan even if an error has ended shrinking, because that may be an interrupt.
 func (t Triager) shrinkAndConfirm(of trial.Profile, p *scenarios.Plan, signature string) (Found, error) {
 	t.runner = t.runner.Paying(t.budget)
-	f := Found{Scenario: of.Scenario, of: of, Original: p, Of: t.Replays}
+	f := Found{Scenario: of.Scenario, of: of, Original: p, Replays: reports.Replays{Of: t.Replays}}
 	best, shrinking := t.shrink(&f, signature)
 	err := t.confirm(&f, signature, cmp.Or(best, t.seen))
 	if f.Of == 0 && best != nil {

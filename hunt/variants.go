@@ -38,7 +38,7 @@ type place struct {
 
 func placeOf(f Found) (p place) {
 	const depth = 3
-	report := reports.Finding{Outcome: f.Outcome, Finding: f.Finding}
+	report := reports.Finding{Outcome: f.Outcome, Record: reports.Record{Finding: f.Finding}}
 	calls := report.OffendingCall()
 	if leads, _ := report.Leads(); len(leads) > 0 {
 		p.sign, calls = leads[0].Sign, leads[0].Calls

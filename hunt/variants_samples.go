@@ -50,7 +50,7 @@ type suspect struct {
 }
 
 func traitsOf(out *outcome.Outcome, f outcome.Finding) (t traits) {
-	report := reports.Finding{Outcome: out, Finding: f}
+	report := reports.Finding{Outcome: out, Record: reports.Record{Finding: f}}
 	t.suspect.sign, t.suspect.request = report.SuspectRequest()
 	t.place = placeOf(Found{Outcome: out, Finding: f})
 	if t.suspect.sign != 0 && f.Property != nil {

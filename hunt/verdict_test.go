@@ -58,7 +58,7 @@ func shardOf(index, of uint64, files ...huntedFile) *hunt.Result {
 			r.Add(x)
 			if len(x.Seen) > 0 && f.unconfirmed {
 				finding := outcome.Finding{Signature: x.Seen[0].Signature}
-				r.Findings = append(r.Findings, hunt.Told{Scenario: f.name, Seed: x.Seed, Finding: finding, Of: 2, Mismatches: 2})
+				r.Findings = append(r.Findings, hunt.Told{Scenario: f.name, Seed: x.Seed, Finding: finding, Replays: reports.Replays{Of: 2}, Mismatches: 2})
 			}
 		}
 	}
@@ -96,8 +96,8 @@ func TestAMergeKeepsMismatchesAndWarningsOfAHunt(t *testing.T) {
 	doubtful, confirmed := shardOf(1, 1, file), shardOf(1, 1, file)
 	warning := reports.Warning{Warning: history.Warning{Kind: "of-the-hunt", Message: "it cannot fail"}, Scenario: "a"}
 	doubtful.End(hunt.Summary{Warnings: []reports.Warning{warning}})
-	doubtful.Findings = []hunt.Told{{Scenario: "a", Plan: []byte("{}"), Of: 2, Mismatches: 2}}
-	confirmed.Findings = []hunt.Told{{Scenario: "a", Plan: []byte("{}"), Of: 20, Reproduced: 20}}
+	doubtful.Findings = []hunt.Told{{Scenario: "a", Plan: []byte("{}"), Replays: reports.Replays{Of: 2}, Mismatches: 2}}
+	confirmed.Findings = []hunt.Told{{Scenario: "a", Plan: []byte("{}"), Replays: reports.Replays{Of: 20, Reproduced: 20}}}
 	saved := filepath.Join(t.TempDir(), "result.json")
 	require.NoError(t, doubtful.Save(saved))
 	doubtful, err := hunt.LoadResult(saved)

@@ -53,7 +53,7 @@ type Entry struct {
 
 // Headline names the finding as its own report does.
 func (e Entry) Headline() string {
-	return Finding{Program: e.Scenario, Outcome: &outcome.Outcome{}, Finding: e.Finding}.Headline()
+	return Finding{Record: Record{Program: e.Scenario, Finding: e.Finding}, Outcome: &outcome.Outcome{}}.Headline()
 }
 
 // ShrinkStep is how large a plan was after some runs of shrinking.

@@ -13,10 +13,10 @@ func TestOnlyAgreeingReplaysAreDeterministic(t *testing.T) {
 	t.Parallel()
 	a, b := &outcome.Outcome{Tier: "A"}, &outcome.Outcome{Exact: true, Tier: "B"}
 	for want, f := range map[string]reports.Finding{
-		"deterministic, replayed 20 of 20":    {Outcome: b, Reproduced: 20, Of: 20},
-		"replays differ, replayed 20 of 20":   {Outcome: b, Reproduced: 20, Of: 20, Mismatches: 1},
-		"replays differ, replayed 10 of 20":   {Outcome: b, Reproduced: 10, Of: 20},
-		"stock Go runtime, replayed 20 of 20": {Outcome: a, Reproduced: 20, Of: 20},
+		"deterministic, replayed 20 of 20":    {Outcome: b, Record: reports.Record{Replays: reports.Replays{Reproduced: 20, Of: 20}}},
+		"replays differ, replayed 20 of 20":   {Outcome: b, Record: reports.Record{Replays: reports.Replays{Reproduced: 20, Of: 20}, Mismatches: 1}},
+		"replays differ, replayed 10 of 20":   {Outcome: b, Record: reports.Record{Replays: reports.Replays{Reproduced: 10, Of: 20}}},
+		"stock Go runtime, replayed 20 of 20": {Outcome: a, Record: reports.Record{Replays: reports.Replays{Reproduced: 20, Of: 20}}},
 	} {
 		require.Equal(t, want, f.Confirmed())
 	}

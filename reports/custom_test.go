@@ -13,7 +13,7 @@ import (
 
 func ofCluster(s *script, evidence ...uint64) Finding {
 	processes := &outcome.Processes{Service: "store", Servers: []string{"store", "store"}, Clients: []string{"writer", "writer"}}
-	return Finding{Outcome: &outcome.Outcome{History: &s.log, Processes: processes}, Finding: outcome.Finding{Evidence: evidence}}
+	return Finding{Outcome: &outcome.Outcome{History: &s.log, Processes: processes}, Record: Record{Finding: outcome.Finding{Evidence: evidence}}}
 }
 
 func sentencesOf(steps []Step) (all []string) {

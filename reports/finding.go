@@ -24,40 +24,28 @@ func (s Size) String() string {
 	return count(s.Faults, "fault") + ", " + count(s.Ops, "operation") + " and " + count(s.Clients, "client")
 }
 
-// Finding is everything that a report says about one broken rule.
+// Finding is the input of a report: a Record, the run that shows it, and what the front end adds. If the record has no
+// rule, the report is of a run that violated none.
 type Finding struct {
+	Record
 	Outcome *outcome.Outcome // the run that shows it, with History and Plan
-	Finding outcome.Finding  // without a Rule, the report is of a run that violated none
 	Title   string           // heading of the Markdown report; empty means rule, class and message
-	Program string           // what was run: a scenario, or a package and a test function
-	Command string           // the command that replays it
 	Export  string           // the command that writes a module in which go test shows it, if one can
 	Analyse string           // the command that adds an analysis, if one can
 
-	Commands  []Detail // further commands, each after what it is for
-	Arguments []string // end each command that runs the plan
-	Dir       string   // where it is saved, if it has Files
-	Files     []string // in its directory, with slashes: the output of its processes, and their log files
+	MoreCommands []Detail // further commands, each after what it is for
+	Dir          string   // where it is saved, if it has Files
+	Files        []string // in its directory, with slashes: the output of its processes, and their log files
 
-	Reproduced, Of       int  // replays that showed it again; Of is 0 if nobody tried
-	Mismatches           int  // replays that differed from the first
-	ShrunkFrom, ShrunkTo Size // of the plan; equal if it was not shrunk
-	ShrinkRuns           int
-	Holds, Breaks        []string // conditions tried around the finding
-	NotExercised         []string // conditions nobody tried
-	Notes                []string // caveats a reader must know before believing it
+	Holds, Breaks []string // conditions tried around the finding
+	NotExercised  []string // conditions nobody tried
 
 	Severity  string        // what the broken rule costs; empty if it is somebody else's
-	Card      Table         // the verdict card of the hunt that found it
 	Versions  string        // of what ran it
 	Explained []Explanation // what the names in it mean
 	Analysis  *Analysis     // what it hangs on; nil if nobody has looked
 	Plot      []byte        // of the timeline, as SVG, for the page
 	Messages  []Message     // that the network delivered, if they were recorded
-
-	// OnlyWithFaults has the positions of the lines of output that the plan does not print without its faults. It is nil if
-	// that was not compared.
-	OnlyWithFaults []uint64
 
 	decoded decodedTraffic
 }

@@ -109,15 +109,10 @@ func lostUpdate() Finding {
 			Plan:    json.RawMessage(`{"scenario":"zk-lock","seed":"42","faults":[{"kind":"isolate","client":1}]}`),
 			History: log,
 		},
-		Finding: found,
-		Title:   "Lock: B's update is lost after A's session expired",
-		Program: "zk-lock",
-		Command: "zoobreak replay zoobreak-out/zk-lock-3f9a/plan.json",
+		Record: Record{Finding: found, Program: "zk-lock", Command: "zoobreak replay zoobreak-out/zk-lock-3f9a/plan.json", Replays: Replays{Reproduced: 19, Of: 20}, ShrunkFrom: Size{Faults: 11, Ops: 240, Clients: 3}, ShrunkTo: Size{Faults: 1, Ops: 4, Clients: 2}, ShrinkRuns: 97, Notes: []string{"In tier A an isolated client keeps its timers running."}},
+		Title:  "Lock: B's update is lost after A's session expired",
 
-		Reproduced: 19, Of: 20,
-		ShrunkFrom: Size{Faults: 11, Ops: 240, Clients: 3}, ShrunkTo: Size{Faults: 1, Ops: 4, Clients: 2}, ShrinkRuns: 97,
 		Holds: []string{"lost replies", "server crashes"}, Breaks: []string{"isolation longer than the session timeout"},
 		NotExercised: []string{"clock skew"},
-		Notes:        []string{"In tier A an isolated client keeps its timers running."},
 	}
 }

@@ -88,7 +88,7 @@ func introduction(f Finding) string {
 
 func reproduction(f Finding) string {
 	text := fenced("sh", f.Command)
-	for _, c := range f.Commands {
+	for _, c := range f.MoreCommands {
 		text += "\n" + c.Label + ":\n\n" + fenced("sh", c.Text)
 	}
 	if f.Export != "" {

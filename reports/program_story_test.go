@@ -119,7 +119,7 @@ func (s *programScript) stall() []uint64 {
 func (s *programScript) brief(t *testing.T, evidence []uint64, reads ...recorded.NodeRead) (string, int) {
 	s.log.Annotations = &s.notes
 	found := outcome.Finding{Class: outcome.Bug, Evidence: evidence, Property: &recorded.Violation{Reads: reads}}
-	f := Finding{Outcome: &outcome.Outcome{Verdict: outcome.Fail, History: &s.log}, Finding: found}
+	f := Finding{Outcome: &outcome.Outcome{Verdict: outcome.Fail, History: &s.log}, Record: Record{Finding: found}}
 	var text strings.Builder
 	require.NoError(t, Brief(&text, f))
 	_, line := f.Line()

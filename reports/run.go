@@ -67,7 +67,7 @@ func runChecks(b *strings.Builder, checks []outcome.Check, explain bool) {
 			fmt.Fprintf(b, "         excused as %s: %s\n", oneLine(e.Name), oneLine(e.Message))
 		}
 		for _, f := range c.Findings {
-			fmt.Fprintf(b, "         %s\n", oneLine(Finding{Finding: f}.heading()))
+			fmt.Fprintf(b, "         %s\n", oneLine(Finding{Record: Record{Finding: f}}.heading()))
 			if f.Follows.Rule != "" {
 				fmt.Fprintf(b, "           It follows from: %s\n", oneLine(f.Follows.Signature))
 			}

@@ -11,7 +11,7 @@ import (
 )
 
 func about(log *history.Log, evidence ...uint64) Finding {
-	return Finding{Outcome: &outcome.Outcome{History: log}, Finding: outcome.Finding{Evidence: evidence}}
+	return Finding{Outcome: &outcome.Outcome{History: log}, Record: Record{Finding: outcome.Finding{Evidence: evidence}}}
 }
 
 func sentences(steps []Step) (all []string) {

@@ -82,7 +82,7 @@ func indented(block string, spaces int) string {
 
 func writeCommands(b *strings.Builder, f Finding) {
 	fmt.Fprintf(b, "  To reproduce:  %s\n", Printable(f.Command))
-	for _, c := range f.Commands {
+	for _, c := range f.MoreCommands {
 		fmt.Fprintf(b, "  %-14s %s\n", c.Label+":", Printable(c.Text))
 	}
 	if len(f.Files) > 0 {

@@ -67,7 +67,7 @@ func TestATimelineShowsTheTakeoverAlthoughItsEvidenceEndsSooner(t *testing.T) {
 		s.log.Annotations = &s.notes
 		found := outcome.Finding{Checker: "declarations", Rule: "leader-notified", Class: outcome.Bug, Evidence: []uint64{leads, deleted}}
 		var text strings.Builder
-		require.NoError(t, Brief(&text, Finding{Outcome: &outcome.Outcome{Verdict: outcome.Fail, History: &s.log}, Finding: found}))
+		require.NoError(t, Brief(&text, Finding{Outcome: &outcome.Outcome{Verdict: outcome.Fail, History: &s.log}, Record: Record{Finding: found}}))
 		return text.String()
 	}
 	assert.Regexp(t, `(?s)client B declares that it leads /leader.*client A is connected .*<- a new session.*getData /leader`, screenOf(false))

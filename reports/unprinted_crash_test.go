@@ -20,7 +20,7 @@ func TestAnUnprintedExceptionBreaksTheRuleAndNotTheEventBeforeIt(t *testing.T) {
 	s.log.End = &history.End{ProvokedCrashes: []recorded.ProvokedCrash{{BackgroundCrash: crash, Part: recorded.FutureTask}}}
 	text := screen(t, Finding{
 		Outcome: &outcome.Outcome{Verdict: outcome.Fail, History: &s.log},
-		Finding: outcome.Finding{Rule: backgroundCrashRule, Class: outcome.Bug, Evidence: []uint64{last}},
+		Record:  Record{Finding: outcome.Finding{Rule: backgroundCrashRule, Class: outcome.Bug, Evidence: []uint64{last}}},
 	})
 	require.Regexp(t, `client A fails in the background: ValueError +<- breaks the rule here`, text)
 	require.Equal(t, 1, strings.Count(text, "<- "), text)

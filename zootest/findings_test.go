@@ -49,7 +49,7 @@ func TestTheTimelineShowsWhereAGoClientWaits(t *testing.T) {
 	out := runCalmly(c, scenarios.Engine)
 	require.Len(t, out.Findings(), 1)
 	var text strings.Builder
-	for _, step := range reports.Story(reports.Finding{Finding: out.Findings()[0], Outcome: out}) {
+	for _, step := range reports.Story(reports.Finding{Record: reports.Record{Finding: out.Findings()[0]}, Outcome: out}) {
 		fmt.Fprintln(&text, step.Text, step.Block)
 	}
 	require.Regexp(t, `(?s)sends "push me".*waits in its main thread.*awaitGrant`, text.String())

@@ -65,7 +65,7 @@ func (h *goTest) follow(ctx context.Context, c *hunt.Config) (_ context.Context,
 		save(f)
 		if shown = time.Now(); !h.expects(f.Finding) && f.Outcome != announced {
 			announced = f.Outcome
-			h.announce(fmt.Sprintf("seed %v fails: %s", f.Seed, reports.Finding{Finding: f.Finding}.Label()))
+			h.announce(fmt.Sprintf("seed %v fails: %s", f.Seed, reports.Finding{Record: reports.Record{Finding: f.Finding}}.Label()))
 		}
 	}
 	c.Listen.Shrinking = func(s reports.ShrinkStep) {

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -97,7 +98,7 @@ func TestAFailureThatNoNewProcessShowsIsNotSaved(t *testing.T) {
 func TestThePlanOfAnOldFindingDirectoryIsJudgedByItsSignature(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	record := hunt.Record{Version: 1, Scenario: "Timed", Digest: "0123456789abcdef", Engine: 4}
+	record := reports.Record{Version: 1, Scenario: "Timed", Digest: "0123456789abcdef", Engine: 4}
 	record.Finding.Signature = failedRule + ": an assertion does not hold"
 	require.NoError(t, os.WriteFile(filepath.Join(dir, hunt.PlanFile), calm("Timed").Plan.JSON(), 0o666))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, hunt.FindingFile), hunt.Encode(record), 0o666))

@@ -87,7 +87,7 @@ func (h *goTest) reportRun() {
 	if all := o.Findings(); len(all) > 0 && o.History != nil {
 		plan, err := scenarios.ParsePlan(o.Plan)
 		refuse(h.t, "report", err)
-		finding := reports.Finding{Outcome: o, Finding: hunt.Telling(all)}
+		finding := reports.Finding{Outcome: o, Record: reports.Record{Finding: hunt.Telling(all)}}
 		refuse(h.t, "report", writeOrder(os.Stdout, dir, &hunt.Subject{Scenario: h.scenario, Plan: plan, Finding: finding}))
 	}
 }

@@ -45,7 +45,7 @@ func runWithSites(sites bool, program func(*zootest.Process, *zk.Conn), faults .
 
 func briefOf(t *testing.T, out *outcome.Outcome) (reports.Finding, string) {
 	require.NotEmpty(t, out.Findings(), out.Reason)
-	f := reports.Finding{Outcome: out, Finding: out.Findings()[0]}
+	f := reports.Finding{Outcome: out, Record: reports.Record{Finding: out.Findings()[0]}}
 	var text strings.Builder
 	require.NoError(t, reports.Brief(&text, f))
 	t.Log(text.String())

@@ -72,7 +72,7 @@ func (h *goTest) tellFailure(f hunt.Found, plan string) {
 	})
 	if !h.expects(f.Finding) {
 		h.t.Fail()
-		annotateAt(at, "error", reports.Finding{Finding: f.Finding}.Label(), b.String())
+		annotateAt(at, "error", reports.Finding{Record: reports.Record{Finding: f.Finding}}.Label(), b.String())
 		h.summarise(report)
 	}
 }
@@ -171,7 +171,7 @@ func (h *goTest) fail(r *regression.Result) {
 // tellBeside names a finding that gets no report.
 func (h *goTest) tellBeside(f hunt.Found) {
 	h.t.Helper()
-	label := reports.Finding{Finding: f.Finding}.Label()
+	label := reports.Finding{Record: reports.Record{Finding: f.Finding}}.Label()
 	text := printable.Sprintf("Also found: %s, in seed %v", label, f.Seed)
 	if recorded.IsPropertyRule(f.Finding.Rule) { // all properties of a kind have one label
 		text += printable.Sprintf(" (%s)", f.Finding.Signature)

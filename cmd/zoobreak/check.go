@@ -9,7 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/isolation"
-	"github.com/zoobreak/zoobreak/checkers/jepsenmodels"
+	models "github.com/zoobreak/zoobreak/checkers/jepsenmodels"
 	"github.com/zoobreak/zoobreak/checkers/rulebook"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
@@ -198,10 +198,10 @@ func (r *recorded) print(w io.Writer, o *outcome.Outcome) error {
 		printable.Fprintf(&b, "  note   %s\n", note)
 	}
 	for _, f := range o.Findings() {
-		printable.Fprintf(&b, "\n%s: %s\n  Guarantee: %q\n", reports.Finding{Finding: f}.Label(), f.Message, f.Quote)
-		b.WriteString(reports.Finding{Finding: f}.Transactions(2))
+		printable.Fprintf(&b, "\n%s: %s\n  Guarantee: %q\n", reports.Finding{Record: reports.Record{Finding: f}}.Label(), f.Message, f.Quote)
+		b.WriteString(reports.Finding{Record: reports.Record{Finding: f}}.Transactions(2))
 		if o.History != nil {
-			tell(&b, reports.Story(reports.Finding{Outcome: o, Finding: f}))
+			tell(&b, reports.Story(reports.Finding{Outcome: o, Record: reports.Record{Finding: f}}))
 		} else if r.jepsen != nil {
 			r.listJepsen(&b, f)
 		}

@@ -53,10 +53,10 @@ func addCommands(f *reports.Finding, path string) {
 	f.Command = replayOf(path, tier).With(f.Arguments...).String()
 	f.Analyse = inTier(zoobreak("analyse", path), tier).With(f.Arguments...).String()
 	if at := contradictionAt(*f); at > 0 {
-		f.Commands = append(f.Commands, reports.Detail{Label: toStop, Text: zoobreak("replay", path, "--at", at.String()).With(f.Arguments...).String()})
+		f.MoreCommands = append(f.MoreCommands, reports.Detail{Label: toStop, Text: zoobreak("replay", path, "--at", at.String()).With(f.Arguments...).String()})
 	}
 	if slices.Contains(f.Arguments, "--") {
-		f.Commands = append(f.Commands, reports.Detail{Label: toKeep, Text: keepCommand(path).With(f.Arguments...).String()})
+		f.MoreCommands = append(f.MoreCommands, reports.Detail{Label: toKeep, Text: keepCommand(path).With(f.Arguments...).String()})
 	}
 }
 

@@ -66,13 +66,13 @@ func (t *frameworkTest) replayCommand(plan string) string {
 // oneScreen returns the report of a finding with one command. The others would repeat the whole command line of the program.
 func (t *frameworkTest) oneScreen(f hunt.Found, plan, dir string) reports.Finding {
 	shown := reportOf(f, plan)
-	shown.Commands, shown.Dir, shown.Files = nil, t.test.shownPath(dir), nil
+	shown.MoreCommands, shown.Dir, shown.Files = nil, t.test.shownPath(dir), nil
 	shown.Command = cmp.Or(t.replayCommand(plan), shown.Command)
 	if dir != "" {
-		shown.Commands = []reports.Detail{{Label: "Report", Text: filepath.Join(shown.Dir, hunt.PageFile)}}
+		shown.MoreCommands = []reports.Detail{{Label: "Report", Text: filepath.Join(shown.Dir, hunt.PageFile)}}
 	}
 	if t.result.Verdict == "" && within(t.test.folders[0], plan) {
-		shown.Commands = append(shown.Commands, reports.Detail{Label: "Plan", Text: "kept in " + t.test.shownPath(t.test.folders[0]) + "; commit it"})
+		shown.MoreCommands = append(shown.MoreCommands, reports.Detail{Label: "Plan", Text: "kept in " + t.test.shownPath(t.test.folders[0]) + "; commit it"})
 	}
 	return shown
 }

@@ -82,7 +82,7 @@ func (s *searchStatus) takeUnshared() string {
 
 // sighting describes a finding that has not been shrunk. Dir has its report, or is empty.
 func sighting(f hunt.Found, dir string) string {
-	shown := reports.Finding{Outcome: f.Outcome, Finding: f.Finding}
+	shown := reports.Finding{Outcome: f.Outcome, Record: reports.Record{Finding: f.Finding}}
 	text := fmt.Sprintf("seed %v fails", f.Seed)
 	if frames := framesOf(shown); len(frames) > 0 {
 		text += fmt.Sprintf(" at %s:%d", frames[0].File, frames[0].Number)

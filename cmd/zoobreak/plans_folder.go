@@ -244,7 +244,7 @@ func (f *plansFlags) saveFailure(l *keptLine, found hunt.Found, pool *worker.Poo
 		return err
 	}
 	shown := reportOf(found, l.Dir)
-	shown.Commands = slices.DeleteFunc(shown.Commands, func(d reports.Detail) bool { return d.Label == toKeep })
+	shown.MoreCommands = slices.DeleteFunc(shown.MoreCommands, func(d reports.Detail) bool { return d.Label == toKeep })
 	var text bytes.Buffer
 	if err := reports.Text(&text, shown); err != nil {
 		return err

@@ -151,7 +151,7 @@ func (p *printer) step(text string) {
 func (p *printer) seen(f hunt.Found) {
 	if !p.json {
 		p.clearProgress()
-		printable.Fprintf(p.out, "found in %s, seed %v: %s\n", f.Scenario.Name, f.Seed, reports.Finding{Finding: f.Finding}.Label())
+		printable.Fprintf(p.out, "found in %s, seed %v: %s\n", f.Scenario.Name, f.Seed, reports.Finding{Record: reports.Record{Finding: f.Finding}}.Label())
 	}
 }
 
@@ -220,24 +220,23 @@ func (p *printer) speed(s hunt.Summary, d time.Duration) string {
 
 // findingLine is the JSON line of a finding.
 type findingLine struct {
-	Type       string        `json:"type"`
-	Scenario   string        `json:"scenario"`
-	Seed       string        `json:"seed"`
-	Checker    string        `json:"checker"`
-	Rule       string        `json:"rule"`
-	Class      outcome.Class `json:"class"`
-	Signature  string        `json:"signature"`
-	Reproduced int           `json:"reproduced"`
-	Of         int           `json:"of"`
-	Dir        string        `json:"dir"`
-	File       string        `json:"file,omitempty"` // see reports.Finding.Line
-	Line       int           `json:"line,omitempty"`
+	Type      string        `json:"type"`
+	Scenario  string        `json:"scenario"`
+	Seed      string        `json:"seed"`
+	Checker   string        `json:"checker"`
+	Rule      string        `json:"rule"`
+	Class     outcome.Class `json:"class"`
+	Signature string        `json:"signature"`
+	reports.Replays
+	Dir  string `json:"dir"`
+	File string `json:"file,omitempty"` // see reports.Finding.Line
+	Line int    `json:"line,omitempty"`
 }
 
 func lineOf(f hunt.Told, dir string) findingLine {
 	return findingLine{
 		Type: "finding", Scenario: f.Scenario, Seed: f.Seed.String(), Checker: f.Finding.Checker, Rule: f.Finding.Rule,
-		Class: f.Finding.Class, Signature: f.Finding.Signature, Reproduced: f.Reproduced, Of: f.Of, Dir: dir,
+		Class: f.Finding.Class, Signature: f.Finding.Signature, Replays: f.Replays, Dir: dir,
 	}
 }
 
@@ -270,14 +269,14 @@ func (p *printer) finding(f hunt.Found) error {
 // show prints the first finding on one screen, and names the others. A verbose hunt prints all in full.
 func (p *printer) show(f hunt.Found, dir string) (err error) {
 	if p.inFull && !p.verbose {
-		_, err = printable.Fprintf(p.out, "also: %s\n", reports.Finding{Finding: f.Finding}.Heading())
+		_, err = printable.Fprintf(p.out, "also: %s\n", reports.Finding{Record: reports.Record{Finding: f.Finding}}.Heading())
 		return err
 	}
 	p.inFull = true
 	printable.Fprintf(p.out, "\nseed %s failed (%s with this failure):\n", f.Original.Seed, count(f.Variants, "run"))
 	report := reportOf(f, dir)
 	if !p.verbose {
-		report.Commands = slices.DeleteFunc(report.Commands, func(c reports.Detail) bool { return c.Label == toStop })
+		report.MoreCommands = slices.DeleteFunc(report.MoreCommands, func(c reports.Detail) bool { return c.Label == toStop })
 	}
 	if err := regression.WriteFailure(p.out, report, p.verbose); err != nil {
 		return err

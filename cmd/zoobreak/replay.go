@@ -68,7 +68,7 @@ It exits with 1 if the plan's finding shows, and otherwise with 2. Without a pla
 // saved is a plan from a file, with what it needs to be run.
 type saved struct {
 	plan     *scenarios.Plan
-	record   *hunt.Record // nil: there is no finding beside it
+	record   *reports.Record // nil: there is no finding beside it
 	scenario *scenarios.Scenario
 	test     *usertest.Test // that the scenario stands for; nil: none
 	pool     *worker.Pool
@@ -163,7 +163,7 @@ func replay(c *cobra.Command, path string, flags replayFlags) error {
 	if x.State == engine.Foreign {
 		return exitWith(hunt.Kept{State: x.State, Says: x.Says}.Result())
 	}
-	if r := s.record; r != nil && r.Inputs == nil && r.Exact && r.Mismatches == 0 && flags.until == 0 && x.Note == "" && (!settingsOf(s.scenario).Apache || len(r.Commands) > 0) && r.Digest != o.Digest && !r.Edited(s.plan) {
+	if r := s.record; r != nil && r.Inputs == nil && r.Exact && r.Mismatches == 0 && flags.until == 0 && x.Note == "" && (!settingsOf(s.scenario).Apache || len(r.Commands) > 0) && r.Digest != o.Digest && !hunt.Edited(s.plan, r.PlanSum) {
 		if s.test == nil && len(r.Commands) == 0 {
 			return exit{exitInternal, fmt.Sprintf("this replay has digest %s, the saved run had %s, and the scenario is deterministic: was the plan saved by another version?", o.Digest, r.Digest)}
 		}

@@ -90,7 +90,7 @@ func (s saved) instantOf(plan, text string) (clock.Instant, error) {
 		return clock.Instant(d), nil
 	}
 	f, err := hunt.Open(strings.TrimSuffix(hunt.PlanPath(plan), hunt.PlanFile) + ".")
-	if err != nil || s.record == nil || s.record.Edited(s.plan) { // no timeline of this plan is saved
+	if err != nil || s.record == nil || hunt.Edited(s.plan, s.record.PlanSum) { // no timeline of this plan is saved
 		o, err := s.pool.RunFresh(trial.New(s.scenario.Name, trial.Source{Plan: s.plan.JSON()}, trial.History))
 		if err != nil {
 			return 0, internal(err)

@@ -12,8 +12,7 @@ import (
 // changedInputs returns a note that explains why the run of a saved plan has another digest than it had.
 // It is empty if the digest is the same or does not apply, or if the plan has no sums.
 func changedInputs(r *hunt.Repro, run *outcome.Outcome) string {
-	saved := hunt.Record{PlanSum: r.PlanSum}
-	if r.Inputs == nil || !run.Exact || run.History == nil || r.Digest == run.Digest || saved.Edited(r.Plan) {
+	if r.Inputs == nil || !run.Exact || run.History == nil || r.Digest == run.Digest || hunt.Edited(r.Plan, r.PlanSum) {
 		return ""
 	}
 	if engine.ArchitectureOf(r.Plan.Architecture) != runtime.GOARCH { // all files differ, and the plan's state says why

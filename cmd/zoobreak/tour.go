@@ -94,7 +94,7 @@ func (p *printer) lesson(m catalogue.Pair) func(hunt.Found) error {
 		}
 		size := f.Plan.Size()
 		printable.Fprintf(p.out, "\n%s, %s: seed %s, shrunk to %s and %s\n", m.ID, m.Name, f.Seed, count(size.Faults, "fault"), count(size.Ops, "operation"))
-		printable.Fprintf(p.out, "  %s: %s\n  Fix: %s\n", reports.Finding{Finding: f.Finding}.Label(), f.Finding.Message, m.Fix)
+		printable.Fprintf(p.out, "  %s: %s\n  Fix: %s\n", reports.Finding{Record: reports.Record{Finding: f.Finding}}.Label(), f.Finding.Message, m.Fix)
 		return err
 	}
 }

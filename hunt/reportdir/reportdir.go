@@ -91,7 +91,7 @@ func reportOf(s *scenarios.Scenario, o *outcome.Outcome, command string) reports
 	}
 	plan, err := scenarios.ParsePlan(o.Plan)
 	if err != nil { // a worker that was lost returns none
-		return reports.Finding{Outcome: o, Finding: finding, Command: command}
+		return reports.Finding{Outcome: o, Record: reports.Record{Finding: finding, Command: command}}
 	}
 	found := hunt.Seen(s, plan, o, finding)
 	return found.Report(command)

@@ -19,7 +19,7 @@ func TestTheTimelineShowsTheViolation(t *testing.T) {
 	l.Fact(history.Fact{At: ms(25_000), Kind: history.DeclaredLeader, Client: 2, Path: "/e", Guest: &history.Guest{}})
 	f := reports.Finding{
 		Outcome: &outcome.Outcome{History: l, VirtualNS: int64(ms(90_000))},
-		Finding: outcome.Finding{Rule: "one-holder", Evidence: []uint64{l.Facts[0].Seq, l.Facts[2].Seq}},
+		Record:  reports.Record{Finding: outcome.Finding{Rule: "one-holder", Evidence: []uint64{l.Facts[0].Seq, l.Facts[2].Seq}}},
 	}
 	svg, err := TimelineOf(f, Inline)
 	require.NoError(t, err)
@@ -65,7 +65,7 @@ func TestShortCallsAreShownFromTheirStart(t *testing.T) {
 	op.Call, op.CallAt, op.Return, op.ReturnAt = 1, ms(540), 2, ms(544)
 	f := reports.Finding{
 		Outcome: &outcome.Outcome{History: &history.Log{Ops: []history.Op{op}}, VirtualNS: int64(ms(9000))},
-		Finding: outcome.Finding{Rule: "model-linearizable", Evidence: []uint64{1}},
+		Record:  reports.Record{Finding: outcome.Finding{Rule: "model-linearizable", Evidence: []uint64{1}}},
 	}
 	svg, err := TimelineOf(f, Inline)
 	require.NoError(t, err)

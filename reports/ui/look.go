@@ -102,34 +102,16 @@ func (s *Server) read(name string, into any) bool {
 	return err == nil && (&jsonplace.Decoder{IgnoreCase: true, IgnoreUnknown: true}).Decode(b, into) == nil
 }
 
-// record is what is shown of recordFile, which docs/reference/findings.md describes.
-type record struct {
-	Scenario   string          `json:"scenario"`
-	Program    string          `json:"program"`
-	Finding    outcome.Finding `json:"finding"`
-	Exact      bool            `json:"exact"`
-	Tier       string          `json:"tier"`
-	Mismatches int             `json:"mismatches"`
-	Reproduced int             `json:"reproduced"`
-	Of         int             `json:"of"`
-	ShrunkFrom reports.Size    `json:"shrunk_from"`
-	ShrunkTo   reports.Size    `json:"shrunk_to"`
-	ShrinkRuns int             `json:"shrink_runs"`
-}
-
 func (s *Server) finding(dir string) (f finding, ok bool) {
 	if !s.isFinding(dir) {
 		return f, false
 	}
-	var r record
+	var r reports.Record
 	info, err := s.root.Stat(dir + "/" + recordFile)
 	if err != nil || !s.read(dir+"/"+recordFile, &r) {
 		return f, false
 	}
-	x := reports.Finding{
-		Outcome: &outcome.Outcome{Scenario: r.Scenario, Exact: r.Exact, Tier: r.Tier}, Finding: r.Finding, Program: r.Program,
-		Reproduced: r.Reproduced, Of: r.Of, Mismatches: r.Mismatches, ShrunkFrom: r.ShrunkFrom, ShrunkTo: r.ShrunkTo, ShrinkRuns: r.ShrinkRuns,
-	}
+	x := reports.Finding{Record: r, Outcome: &outcome.Outcome{Scenario: r.Scenario, Exact: r.Exact, Tier: r.Tier}}
 	return finding{
 		Dir: dir, Found: info.ModTime(), Signature: r.Finding.Signature, Files: s.files(dir),
 		Headline: reports.Printable(x.Headline()), Kind: reports.Printable(x.Kind()), Rule: reports.Printable(r.Finding.Rule),

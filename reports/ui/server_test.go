@@ -46,13 +46,13 @@ func watch(t *testing.T) watched {
 }
 
 // find puts a finding there as a hunt does: its data, and what is made from them.
-func (w watched) find(t *testing.T, name string, change func(*hunt.Record)) {
+func (w watched) find(t *testing.T, name string, change func(*reports.Record)) {
 	t.Helper()
 	from, to := filepath.Join("..", "page", "testdata", "lost-update"), filepath.Join(w.dir, name)
 	require.NoError(t, os.CopyFS(to, os.DirFS(from)))
 	b, err := os.ReadFile(filepath.Join(from, hunt.FindingFile))
 	require.NoError(t, err)
-	var r hunt.Record
+	var r reports.Record
 	require.NoError(t, json.Unmarshal(b, &r))
 	change(&r)
 	require.NoError(t, hunt.WriteFile(filepath.Join(to, hunt.FindingFile), hunt.Encode(r)))
@@ -114,7 +114,7 @@ func TestWhoMayAsk(t *testing.T) {
 // Whatever is asked for, only files of findings are handed out.
 func TestOnlyFilesOfFindings(t *testing.T) {
 	w := watch(t)
-	w.find(t, "one", func(*hunt.Record) {})
+	w.find(t, "one", func(*reports.Record) {})
 	write := func(name string) {
 		file := filepath.Join(w.dir, name)
 		require.NoError(t, os.MkdirAll(filepath.Dir(file), 0o777))
@@ -195,13 +195,13 @@ func TestALiveHunt(t *testing.T) {
 	require.Equal(t, 7, x.Hunt.Runs)
 	require.Equal(t, hostile+"\nx\ufffdy", x.Hunt.Account, "a text stays what it is, but for what turns the direction of writing")
 
-	w.find(t, "one", func(r *hunt.Record) { r.Finding.Message, r.Program = hostile, hostile+"\u202e" })
+	w.find(t, "one", func(r *reports.Record) { r.Finding.Message, r.Program = hostile, hostile+"\u202e" })
 	x = until(func(x told) bool { return len(x.Findings) == 1 && len(x.Findings[0].Files) == 8 })
 	require.Equal(t, hostile, x.Findings[0].Message)
 	require.Equal(t, hostile+"\ufffd: Lost update under a lock (update lost after session loss)", x.Findings[0].Headline)
 	require.Equal(t, "report.html", x.Findings[0].Files[0])
 
-	w.find(t, "another", func(*hunt.Record) {})
+	w.find(t, "another", func(*reports.Record) {})
 	later := time.Now().Add(time.Minute)
 	require.NoError(t, os.Chtimes(filepath.Join(w.dir, "another", hunt.FindingFile), later, later))
 	x = until(func(x told) bool { return len(x.Findings) == 2 })
@@ -217,7 +217,7 @@ func TestWhatCannotBeRead(t *testing.T) {
 	require.NoError(t, os.Mkdir(filepath.Join(w.dir, "half"), 0o777))
 	require.NoError(t, os.WriteFile(filepath.Join(w.dir, "half", hunt.FindingFile), []byte(`{"finding": {`), 0o666))
 	require.NoError(t, os.WriteFile(filepath.Join(w.dir, reports.ProgressFile), []byte(`[]`), 0o666))
-	w.find(t, "whole", func(r *hunt.Record) { r.Finding = outcome.Finding{} })
+	w.find(t, "whole", func(r *reports.Record) { r.Finding = outcome.Finding{} })
 	x := w.listen(t)()
 	require.Nil(t, x.Hunt)
 	require.Len(t, x.Findings, 1)

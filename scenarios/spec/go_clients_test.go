@@ -117,7 +117,7 @@ func TestTheTimelineOfAGoClientHasItsTraffic(t *testing.T) {
 	out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
 	require.Len(t, out.Findings(), 1)
 	var text strings.Builder
-	for _, step := range reports.Story(reports.Finding{Finding: out.Findings()[0], Outcome: out}) {
+	for _, step := range reports.Story(reports.Finding{Record: reports.Record{Finding: out.Findings()[0]}, Outcome: out}) {
 		fmt.Fprintln(&text, step.Sentence(), step.Block)
 	}
 	require.Regexp(t, `(?s)worker1 -> db1: INCR n.*worker1 loses its connection to db1.*go_clients_test.go`, text.String())

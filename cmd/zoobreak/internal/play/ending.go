@@ -31,9 +31,9 @@ func (g *Game) ending() string {
 func (t turn) tellBroken(b *strings.Builder) {
 	f := t.broken
 	fmt.Fprintf(b, "\nVIOLATION, with %s.\n\n", strikes(t.plan))
-	fmt.Fprintf(b, "%s\n\n", wrap(reports.Finding{Finding: *f}.Label()+": "+f.Message))
+	fmt.Fprintf(b, "%s\n\n", wrap(reports.Finding{Record: reports.Record{Finding: *f}}.Label()+": "+f.Message))
 	fmt.Fprintf(b, "%s\n", wrap(fmt.Sprintf("It violates %q The events marked * contradict each other:", f.Quote)))
-	for _, s := range reports.Story(reports.Finding{Outcome: t.out, Finding: *f}) {
+	for _, s := range reports.Story(reports.Finding{Outcome: t.out, Record: reports.Record{Finding: *f}}) {
 		mark := " "
 		if s.Contradiction {
 			mark = "*"
