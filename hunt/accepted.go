@@ -25,15 +25,6 @@ type Acceptance struct {
 // Acceptances is the file that has them for everything that is hunted in a directory.
 var Acceptances = filepath.Join(KeptDir, AcceptedFile)
 
-// AcceptedAs returns the first pattern that accepts a finding whatever its class. NotAccepted also applies those that name a class.
-func AcceptedAs(accept []string, rule, signature string) (which string, ok bool) {
-	i := slices.IndexFunc(accept, func(a string) bool { return outcome.Matches(a, rule, signature) })
-	if i < 0 {
-		return "", false
-	}
-	return accept[i], true
-}
-
 func (f Sight) finding() outcome.Finding {
 	return outcome.Finding{Checker: f.Checker, Rule: f.Rule, Signature: f.Signature, Formerly: f.Formerly, Aliases: f.Aliases, Class: f.Class, Follows: f.Follows, Warning: f.Warning, Defect: f.Defect}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/causality"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -81,11 +82,11 @@ func (s *Subject) fresh() (reports.Share, error) {
 // SaveAnalysis writes it into the directory of the finding.
 func SaveAnalysis(dir string, a *reports.Analysis) error {
 	if a.Order != nil {
-		if err := WriteFile(filepath.Join(dir, reports.OrderPage), a.Order.Page); err != nil {
+		if err := ownfiles.WriteFile(filepath.Join(dir, reports.OrderPage), a.Order.Page); err != nil {
 			return err
 		}
 	}
-	return WriteFile(filepath.Join(dir, AnalysisFile), Encode(a))
+	return ownfiles.WriteFile(filepath.Join(dir, AnalysisFile), Encode(a))
 }
 
 // dropAnalysis removes what was found out about another run with the same signature, whose directory the finding takes over.

@@ -35,7 +35,7 @@ func TestALostRequestIsTheCauseOnlyIfThePlanPassesWithoutItsFault(t *testing.T) 
 		s := creator(honest)
 		plan := s.Draw(1)
 		plan.Faults = []fault.Clause{{Kind: fault.Reset, Who: fault.It(), On: fault.OnRequest, Request: "create:/note", Nth: 1}}
-		f, err := hunt.Triage(newPool(t, 1), s, plan, "within: created", 0, 1)
+		f, err := hunt.Triager{Pool: newPool(t, 1), Replays: 1}.Triage(t.Context(), s, plan, "within: created")
 		require.NoError(t, err)
 		var text strings.Builder
 		require.NoError(t, reports.Brief(&text, f.Report("")))

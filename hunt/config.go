@@ -118,7 +118,7 @@ type Listener struct {
 }
 
 func runnerOf(ctx context.Context, pool *worker.Pool) *lab.Runner {
-	if pool == nil { // a caller needs none for work without runs, such as PlanOf without guests
+	if pool == nil { // a caller needs none for work without runs
 		return lab.New(nil).Runner(ctx)
 	}
 	return pool.Lab.Runner(ctx)

@@ -2,7 +2,6 @@ package hunt
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -12,8 +11,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/card"
-	"github.com/zoobreak/zoobreak/hunt/neighbors"
-	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -78,12 +75,4 @@ type Classified struct {
 	State   State
 	Says    string
 	Finding outcome.Finding // of a plan that fails or is expected
-}
-
-// Classify replays the plan, and plans near it, and returns its state. Findings of accepted rules do not fail it.
-// Plans of one root share a start-up if they are given the same pool.
-func (r *Repro) Classify(ctx context.Context, pool *worker.Pool, accepted []string) (c Classified, err error) {
-	o := neighbors.Options{Accepted: accepted, When: neighbors.Always, Effort: neighbors.OfTest}
-	x, err := r.Check(ctx, pool, o)
-	return x.Classified, err
 }

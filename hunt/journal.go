@@ -17,6 +17,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/sim/host/readset"
 )
 
@@ -210,12 +211,12 @@ func (j *Journal) write() error {
 		return err
 	}
 	if j.timed && j.pages == 0 {
-		if err := WriteFile(j.firstSeedFile(), strconv.AppendUint(nil, j.From, 10)); err != nil {
+		if err := ownfiles.WriteFile(j.firstSeedFile(), strconv.AppendUint(nil, j.From, 10)); err != nil {
 			return err
 		}
 	}
 	j.pages, j.fresh, j.written = j.pages+1, nil, time.Now()
-	return WriteFile(j.page(j.pages-1), packed.Bytes())
+	return ownfiles.WriteFile(j.page(j.pages-1), packed.Bytes())
 }
 
 func (j *Journal) inputsFile() string { return filepath.Join(j.dir, "inputs.json") }
@@ -238,5 +239,5 @@ func (j *Journal) saveInputs() error {
 	if j.pool != nil {
 		j.inputs.Add(j.pool.Inputs(), j.opened)
 	}
-	return WriteFile(j.inputsFile(), encode(j.inputs))
+	return ownfiles.WriteFile(j.inputsFile(), encode(j.inputs))
 }

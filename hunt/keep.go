@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -42,7 +43,7 @@ func (r *Repro) Keep(name string) (file string, isNew bool, err error) {
 		}
 		file = fmt.Sprintf("%s-%d.json", strings.TrimSuffix(name, ".json"), n)
 	}
-	return file, true, WriteFile(file, r.JSON())
+	return file, true, ownfiles.WriteFile(file, r.JSON())
 }
 
 // originalIn returns the unshrunk plan of a finding's directory, or nil. The shrunk plan runs without it.

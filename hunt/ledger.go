@@ -8,6 +8,8 @@ import (
 	"io"
 	"os"
 	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 )
 
 // CutShortError is a soak that did not run all its seeds: time stood still in one of them.
@@ -62,7 +64,7 @@ func (l Ledger) Save(file string) error {
 			return err
 		}
 	}
-	return WriteFile(file, b.Bytes())
+	return ownfiles.WriteFile(file, b.Bytes())
 }
 
 // Of adds up what is known of a scenario whose runs depend on this code. What was soaked

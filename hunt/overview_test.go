@@ -85,7 +85,7 @@ func TestOverviewReadsBack(t *testing.T) {
 func TestSavingAnotherRunDropsTheAnalysis(t *testing.T) {
 	out, f := t.TempDir(), aFinding()
 	saved := func() []string {
-		dir, err := f.Save(out)
+		dir, err := save(f, out)
 		require.NoError(t, err)
 		return names(t, dir)
 	}

@@ -16,21 +16,6 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
-func TestAPlanWithoutGuestsNeedsNoPool(t *testing.T) {
-	s := scenarios.Servers()
-	p, err := hunt.PlanOf(nil, s, scenarios.Seed{Root: 1})
-	require.NoError(t, err)
-	require.Equal(t, s.Draw(1).JSON(), p.JSON())
-}
-
-func TestRecursReturnsTheErrorOfItsContext(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	cancel()
-	_, runs, err := (&hunt.Repro{Plan: scenarios.Servers().Draw(1)}).Recurs(ctx, newPool(t, 1))
-	require.Equal(t, context.Canceled, err)
-	require.Zero(t, runs)
-}
-
 // cancelingRunner ends the search during its first run.
 type cancelingRunner struct{ cancel context.CancelFunc }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/card"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/page"
 )
@@ -87,7 +88,7 @@ func Render(dir string, f reports.Finding) error {
 		if err := report.write(&b, f); err != nil {
 			return err
 		}
-		if err := WriteFile(filepath.Join(dir, report.name), b.Bytes()); err != nil {
+		if err := ownfiles.WriteFile(filepath.Join(dir, report.name), b.Bytes()); err != nil {
 			return err
 		}
 	}

@@ -78,11 +78,6 @@ func FileName(test string) string {
 	return strings.ReplaceAll(odd.ReplaceAllString(test, "_"), "/", "-")
 }
 
-// Save writes the finding's directory under out, and returns it.
-func (f *Found) Save(out string) (dir string, err error) {
-	return filepath.Join(out, f.Name()), f.SaveAs(out, f.Name())
-}
-
 // SaveAs writes the finding's directory of that name. Each file appears whole or not at
 // all.
 func (f *Found) SaveAs(out, name string) error {
@@ -104,7 +99,7 @@ func (f *Found) SaveAs(out, name string) error {
 	}{
 		{PlanFile, f.asSaved(f.Plan).JSON()}, {OriginalFile, withoutFileTimes(*f.asSaved(f.Original)).JSON()}, {FindingFile, Encode(record)},
 	} {
-		if err := WriteFile(filepath.Join(dir, file.name), file.data); err != nil {
+		if err := ownfiles.WriteFile(filepath.Join(dir, file.name), file.data); err != nil {
 			return err
 		}
 	}
@@ -123,23 +118,23 @@ func SaveOutcome(dir string, o *outcome.Outcome) error {
 		if err := o.History.WriteLines(&b); err != nil {
 			return err
 		}
-		if err := WriteFile(filepath.Join(dir, HistoryFile), b.Bytes()); err != nil {
+		if err := ownfiles.WriteFile(filepath.Join(dir, HistoryFile), b.Bytes()); err != nil {
 			return err
 		}
 	}
 	if o.History != nil && len(o.History.Traffic) > 0 {
-		if err := WriteFile(filepath.Join(dir, pcapng.File), o.History.Traffic); err != nil {
+		if err := ownfiles.WriteFile(filepath.Join(dir, pcapng.File), o.History.Traffic); err != nil {
 			return err
 		}
 	}
 	if len(o.Records) > 0 {
-		if err := WriteFile(filepath.Join(dir, TraceFile), encodeTrace(o.Records)); err != nil {
+		if err := ownfiles.WriteFile(filepath.Join(dir, TraceFile), encodeTrace(o.Records)); err != nil {
 			return err
 		}
 	}
 	short := *o
 	short.Plan, short.History, short.Trace, short.Records = nil, nil, nil, nil
-	return WriteFile(filepath.Join(dir, OutcomeFile), Encode(short))
+	return ownfiles.WriteFile(filepath.Join(dir, OutcomeFile), Encode(short))
 }
 
 // Encode returns indented JSON.
@@ -156,9 +151,6 @@ func Encode(v any) []byte {
 
 // MakeOut makes an output directory that version control ignores. One that exists stays as it is, since it may be the user's.
 func MakeOut(out string) error { return ownfiles.MakeDir(out, ownfiles.Output) }
-
-// WriteFile writes a file whole: a reader sees the old one or the new one. A failure leaves no other file behind.
-func WriteFile(name string, data []byte) error { return ownfiles.WriteFile(name, data) }
 
 // LoadPlan reads a plan as LoadRepro does, and with it what is known of its finding; record is nil if nothing is.
 func LoadPlan(path string) (p *scenarios.Plan, record *reports.Record, err error) {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
-	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -49,7 +48,7 @@ func names(t *testing.T, dir string) (all []string) {
 func TestSaveKeepsEverything(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "new", "out")
 	f := aFinding()
-	dir, err := f.Save(out)
+	dir, err := save(f, out)
 	require.NoError(t, err)
 	report, err := hunt.Open(dir)
 	require.NoError(t, err)
@@ -72,7 +71,7 @@ func TestSavingAgainReplacesTheFiles(t *testing.T) {
 	f := aFinding()
 	for _, digest := range []string{"1", "2"} {
 		f.Outcome.Digest = digest
-		dir, err := f.Save(out)
+		dir, err := save(f, out)
 		require.NoError(t, err)
 		_, record, err := hunt.LoadPlan(dir)
 		require.NoError(t, err)
@@ -81,32 +80,22 @@ func TestSavingAgainReplacesTheFiles(t *testing.T) {
 	require.Equal(t, "!keep\n", read(t, out, ".gitignore"))
 }
 
-// A file appears whole or not at all: what cannot be written leaves what was there.
-func TestWriteFileReplacesWhole(t *testing.T) {
-	dir := t.TempDir()
-	name := filepath.Join(dir, "plan.json")
-	require.NoError(t, hunt.WriteFile(name, []byte("old")))
-	tmp := ownfiles.TempName(name)
-	require.NoError(t, os.Mkdir(tmp, 0o777)) // in the way
-	require.Error(t, hunt.WriteFile(name, []byte("new")))
-	require.Equal(t, "old", read(t, name))
-	require.NoError(t, os.Remove(tmp))
-	require.NoError(t, hunt.WriteFile(name, []byte("new")))
-	require.Equal(t, "new", read(t, name))
-	require.Equal(t, []string{"plan.json"}, names(t, dir))
+// save writes a finding's directory under out, and returns it.
+func save(f *hunt.Found, out string) (dir string, err error) {
+	return filepath.Join(out, f.Name()), f.SaveAs(out, f.Name())
 }
 
 func TestSaveNeedsADirectory(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "out")
 	require.NoError(t, os.WriteFile(out, nil, 0o666))
-	_, err := aFinding().Save(out)
+	_, err := save(aFinding(), out)
 	require.ErrorContains(t, err, out)
 }
 
 // A plan is found in its file, and in the directory of its finding with the finding.
 func TestLoadPlanFindsTheRecordBesideThePlan(t *testing.T) {
 	f := aFinding()
-	dir, err := f.Save(t.TempDir())
+	dir, err := save(f, t.TempDir())
 	require.NoError(t, err)
 	for _, path := range []string{dir, filepath.Join(dir, "plan.json")} {
 		p, record, err := hunt.LoadPlan(path)

@@ -2,13 +2,11 @@ package hunt
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/hunt/internal/lab"
 	"github.com/zoobreak/zoobreak/hunt/trial"
-	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
@@ -22,11 +20,6 @@ type seeds struct {
 }
 
 func newSeeds(c *Config, runner *lab.Runner) *seeds { return &seeds{config: c, runner: runner} }
-
-// PlanOf returns the plan of the first run that a hunt makes for a seed of the scenario. With guests, that may take runs.
-func PlanOf(pool *worker.Pool, s *scenarios.Scenario, seed scenarios.Seed) (*scenarios.Plan, error) {
-	return newSeeds(&Config{}, runnerOf(context.Background(), pool)).firstPlan(trial.ProfileOf(s), seed)
-}
 
 func (r *seeds) firstPlan(of trial.Profile, seed scenarios.Seed) (*scenarios.Plan, error) {
 	x := r.begin(job{first: trial.Trial{Of: of, Source: trial.Source{Seed: seed}}})

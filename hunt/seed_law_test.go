@@ -203,7 +203,7 @@ func TestAPlanAimsOnlyAtClassesThatWereObserved(t *testing.T) {
 	s, pool := reporters["careful"].scenario("careful"), newPool(t, 1)
 	selectors := map[string]bool{}
 	for seed := range uint64(4) {
-		p, err := hunt.PlanOf(pool, s, scenarios.Seed{Root: seed + 1})
+		p, err := hunt.FirstPlan(t.Context(), pool, s, scenarios.Seed{Root: seed + 1})
 		require.NoError(t, err)
 		for _, c := range p.Faults {
 			selectors[c.Request] = true

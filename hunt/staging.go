@@ -60,7 +60,7 @@ func (f *Found) keepAnalysis(from, to string) {
 	}
 	for _, name := range []string{AnalysisFile, reports.OrderPage} {
 		if b, err := os.ReadFile(filepath.Join(from, name)); err == nil {
-			_ = WriteFile(filepath.Join(to, name), b)
+			_ = ownfiles.WriteFile(filepath.Join(to, name), b)
 		}
 	}
 }

@@ -2,7 +2,6 @@ package hunt
 
 import (
 	"bufio"
-	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -15,7 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/internal/lab"
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
 	"github.com/zoobreak/zoobreak/hunt/trial"
-	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -32,7 +30,7 @@ const (
 )
 
 // State says what a run of the plan makes of it. Findings of accepted rules do not count. One run is not enough to call it
-// fixed to anybody: see Recurs. A vacuous run can be fixed: shrinking keeps only what the failure needs, which may be a client
+// fixed to anybody: see Check. A vacuous run can be fixed: shrinking keeps only what the failure needs, which may be a client
 // that never reaches a server.
 func (r *Repro) State(o *outcome.Outcome, accepted []string) State {
 	if len(NotAccepted(o, accepted)) > 0 {
@@ -50,13 +48,8 @@ func (r *Repro) State(o *outcome.Outcome, accepted []string) State {
 // redraws is with how many other latencies a plan must pass: a race that one run in 30 shows escapes them once in 30 times.
 const redraws = 100
 
-// Recurs runs the plan with other latencies, and returns the first variant that shows what the plan showed, or nil. That a plan passes says
-// little: any call that a program gains or loses moves all that follows, mended or not. Nor does the shape of its run tell, which a
-// mend changes as well.
-func (r *Repro) Recurs(ctx context.Context, pool *worker.Pool) (variant *scenarios.Plan, runs int, err error) {
-	return recurs(runnerOf(ctx, pool), trial.Profile{Name: r.Plan.Scenario}, r.Plan, r.Signature)
-}
-
+// recurs runs a plan with other latencies, and returns the first variant that shows the signature, or nil. One passing run proves
+// little: each call that a program gains or loses shifts all later events, whether or not the bug is fixed.
 func recurs(r *lab.Runner, of trial.Profile, saved *scenarios.Plan, signature string) (variant *scenarios.Plan, runs int, err error) {
 	for runs < redraws {
 		p := redrawn(saved, 0, uint64(runs+1))

@@ -116,16 +116,6 @@ func (h *hunt) secondary(f Found) bool {
 	return slices.ContainsFunc(h.seen[:i], func(g Found) bool { return g.Finding.Rule != programs.Stuck && g.rank() <= f.rank() })
 }
 
-// Triage is Triager.Triage with at most budget runs of shrinking, and so many replays.
-func Triage(pool *worker.Pool, s *scenarios.Scenario, p *scenarios.Plan, signature string, budget, repeats int) (Found, error) {
-	return TriageUntil(context.Background(), pool, s, p, signature, budget, repeats)
-}
-
-// TriageUntil is Triage with a context.
-func TriageUntil(ctx context.Context, pool *worker.Pool, s *scenarios.Scenario, p *scenarios.Plan, signature string, budget, repeats int) (Found, error) {
-	return Triager{Pool: pool, Runs: budget, Replays: repeats}.Triage(ctx, s, p, signature)
-}
-
 // Triage shrinks a plan that fails with a signature, and replays the result, the first time in a new process. When ctx
 // ends, it returns the best plan so far. If ctx was canceled, that plan is still replayed once for its timeline, unless it has
 // real processes: their failing runs keep their history.

@@ -21,7 +21,7 @@ import (
 )
 
 // Draw draws the plan of a seed's first run, without running anything. A hunt first observes guests, and then aims the faults
-// of that plan at what they do: see hunt.PlanOf.
+// of that plan at what they do.
 func (s *Scenario) Draw(seed uint64) *Plan {
 	if first := s.FirstPlan; first != nil {
 		return first(seed)

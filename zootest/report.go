@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/reportdir"
 	"github.com/zoobreak/zoobreak/hunt/trial"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -55,7 +56,7 @@ func writeOrder(w io.Writer, dir string, s *hunt.Subject) error {
 	}
 	file := filepath.Join(dir, reports.OrderPage)
 	printable.Fprintf(w, "  Porcupine:     %s\n", file)
-	return hunt.WriteFile(file, order.Page)
+	return ownfiles.WriteFile(file, order.Page)
 }
 
 // wantsReport reads -zoobreak.report, and fails the test if no single run is named.

@@ -112,7 +112,8 @@ func (h *goTest) refresh(ctx context.Context, x regression.Plan, variant *scenar
 // findAgain returns the finding of a signature, shrunk, or nil and how many runs did not show it.
 func (h *goTest) findAgain(ctx context.Context, signature string, variant *scenarios.Plan) (*hunt.Found, int, error) {
 	if variant != nil {
-		f, err := hunt.TriageUntil(ctx, h.pool, h.scenario, variant, signature, h.shrinkBudget(), defaults.Confirmations)
+		t := hunt.Triager{Pool: h.pool, Runs: h.shrinkBudget(), Replays: defaults.Confirmations}
+		f, err := t.Triage(ctx, h.scenario, variant, signature)
 		return &f, 0, err
 	}
 	c := h.config(h.efforts())

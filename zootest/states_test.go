@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
@@ -42,7 +43,7 @@ func rewrite(t *testing.T, dir string, change func(r *hunt.Repro)) {
 	r, err := hunt.LoadRepro(file)
 	require.NoError(t, err)
 	change(r)
-	require.NoError(t, hunt.WriteFile(file, r.JSON()))
+	require.NoError(t, ownfiles.WriteFile(file, r.JSON()))
 }
 
 // A plan that passes only by its timing is not fixed.

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/pasted"
 	"github.com/zoobreak/zoobreak/internal/lib/textfile"
 	"github.com/zoobreak/zoobreak/reports/correct"
@@ -146,7 +147,7 @@ func source(s *scenarios.Scenario) (described, bool) {
 // keepScenario writes the scenario of a finding into its directory, if it came from a file and has no commands.
 func keepScenario(s *scenarios.Scenario, dir string) error {
 	if d, ok := source(s); ok && !d.runsPrograms() {
-		return hunt.WriteFile(filepath.Join(dir, scenarioFile), d.text)
+		return ownfiles.WriteFile(filepath.Join(dir, scenarioFile), d.text)
 	}
 	return nil
 }

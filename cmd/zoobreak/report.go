@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/explain"
 	"github.com/zoobreak/zoobreak/hunt/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/export"
@@ -79,7 +80,7 @@ func report(c *cobra.Command, dir string, wanted []bool) error {
 		if err := x.write(&b, f); err != nil {
 			return internal(err)
 		}
-		if err := hunt.WriteFile(filepath.Join(dir, x.file), b.Bytes()); err != nil {
+		if err := ownfiles.WriteFile(filepath.Join(dir, x.file), b.Bytes()); err != nil {
 			return internal(err)
 		}
 	}

@@ -101,7 +101,7 @@ func (s saved) offerReplacement(p *printer, f hunt.Found, old string, stored *ne
 		return err
 	}
 	file := filepath.Join(p.dir, f.Name(), "saved-plan.json")
-	if err := hunt.WriteFile(file, r.JSON()); err != nil || p.json {
+	if err := ownfiles.WriteFile(file, r.JSON()); err != nil || p.json {
 		return err
 	}
 	_, err = printable.Fprintf(p.out, "  %-14s %s\n", toKeep+":", cmdline.Program("cp").With(cmdline.Path(file), cmdline.Path(old)))

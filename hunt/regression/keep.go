@@ -41,7 +41,7 @@ func (t *Test) Rewrite(ctx context.Context, pool *worker.Pool, file string, r *h
 	if ctx.Err() != nil { // a plan is useful without a rate
 		err = nil
 	}
-	return errors.Join(err, hunt.WriteFile(file, r.JSON()))
+	return errors.Join(err, ownfiles.WriteFile(file, r.JSON()))
 }
 
 // WithOriginal returns the plan of a finding as it is kept.

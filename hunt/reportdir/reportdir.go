@@ -48,7 +48,7 @@ func writePlot(stem string, draw func(plots.Format) ([]byte, error)) error {
 		if err != nil {
 			return err
 		}
-		if err := hunt.WriteFile(stem+"."+string(format), picture); err != nil {
+		if err := ownfiles.WriteFile(stem+"."+string(format), picture); err != nil {
 			return err
 		}
 	}
@@ -60,7 +60,7 @@ func Run(dir string, s *scenarios.Scenario, o *outcome.Outcome, command string) 
 	if err := cmp.Or(ownfiles.Check(dir), os.MkdirAll(dir, 0o777)); err != nil {
 		return err
 	}
-	if err := hunt.WriteFile(filepath.Join(dir, hunt.PlanFile), planToSave(o)); err != nil {
+	if err := ownfiles.WriteFile(filepath.Join(dir, hunt.PlanFile), planToSave(o)); err != nil {
 		return err
 	}
 	if err := hunt.SaveOutcome(dir, o); err != nil {

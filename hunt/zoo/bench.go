@@ -87,8 +87,8 @@ func (b *Bench) Measure(ctx context.Context, bug bugs.Bug, strategy string) (r R
 		if !h.Found || r.Size != nil || b.Shrink == 0 {
 			continue
 		}
-		shrunk, err := hunt.Triage(b.Pool, f.Scenario, f.Plan, f.Finding.Signature, b.Shrink, 1)
-		if err != nil {
+		shrunk, err := hunt.Triager{Pool: b.Pool, Runs: b.Shrink, Replays: 1}.Triage(ctx, f.Scenario, f.Plan, f.Finding.Signature)
+		if err != nil || ctx.Err() != nil {
 			return r, err
 		}
 		size := shrunk.Plan.Size()

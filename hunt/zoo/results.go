@@ -11,8 +11,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/search"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/node/bugs"
 )
 
@@ -50,7 +50,7 @@ func (all Results) Save(file string) error {
 			return err
 		}
 	}
-	return hunt.WriteFile(file, b.Bytes())
+	return ownfiles.WriteFile(file, b.Bytes())
 }
 
 // With returns the results with one more, which replaces what was known of the same bug and strategy.

@@ -20,6 +20,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/ui"
@@ -55,7 +56,7 @@ func (w watched) find(t *testing.T, name string, change func(*reports.Record)) {
 	var r reports.Record
 	require.NoError(t, json.Unmarshal(b, &r))
 	change(&r)
-	require.NoError(t, hunt.WriteFile(filepath.Join(to, hunt.FindingFile), hunt.Encode(r)))
+	require.NoError(t, ownfiles.WriteFile(filepath.Join(to, hunt.FindingFile), hunt.Encode(r)))
 	f, err := hunt.Open(to)
 	require.NoError(t, err)
 	require.NoError(t, hunt.Render(to, f))
@@ -63,7 +64,7 @@ func (w watched) find(t *testing.T, name string, change func(*reports.Record)) {
 
 // tell leaves word of a hunt.
 func (w watched) tell(t *testing.T, p reports.Progress) {
-	require.NoError(t, hunt.WriteFile(filepath.Join(w.dir, reports.ProgressFile), hunt.Encode(p)))
+	require.NoError(t, ownfiles.WriteFile(filepath.Join(w.dir, reports.ProgressFile), hunt.Encode(p)))
 }
 
 // ask returns what the server answers to a path that is sent as it stands here.

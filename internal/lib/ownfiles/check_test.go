@@ -77,3 +77,20 @@ func TestANamedLinkIsWrittenThrough(t *testing.T) {
 	now, _ := os.ReadFile(target)
 	assert.Equal(t, "new", string(now))
 }
+
+func TestAFailedWriteLeavesTheOldFile(t *testing.T) {
+	dir := t.TempDir()
+	name := put(t, dir, "plan.json", "old")
+	require.NoError(t, os.Mkdir(TempName(name), 0o777)) // in the way
+	require.Error(t, WriteFile(name, []byte("new")))
+	content, err := os.ReadFile(name)
+	require.NoError(t, err)
+	require.Equal(t, "old", string(content))
+
+	require.NoError(t, os.Remove(TempName(name)))
+	require.NoError(t, WriteFile(name, []byte("new")))
+	content, err = os.ReadFile(name)
+	require.NoError(t, err)
+	require.Equal(t, "new", string(content))
+	require.NoFileExists(t, TempName(name))
+}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
 )
 
@@ -180,7 +181,7 @@ func writeAll(dir string, files map[string]string) error {
 		if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
 			return err
 		}
-		if err := hunt.WriteFile(file, []byte(files[name])); err != nil {
+		if err := ownfiles.WriteFile(file, []byte(files[name])); err != nil {
 			return err
 		}
 	}
