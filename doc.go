@@ -18,8 +18,8 @@
 //   - [github.com/zoobreak/zoobreak/client/dial] connects that client to real servers.
 //   - [github.com/zoobreak/zoobreak/client/realtime] runs its programs in real time.
 //
-// The other packages are parts of the simulator. Their names keep working, but you need one only where a function of
-// zootest takes its type, such as a kind of fault. Programs in other languages are tested with the command,
+// The manual also shows some names of history, sim/fault, scenarios and workloads, for custom checkers, faults and services.
+// Only what it shows is promised to keep working. Programs in other languages are tested with the command,
 // [github.com/zoobreak/zoobreak/cmd/zoobreak].
 package zoobreak
 

@@ -1,4 +1,5 @@
-// Package checkers checks the history of a run against rules. Use New to write a checker with custom rules.
+// Package checkers checks the history of a run against rules. Its folder has every rule, and the judge, which decides what
+// becomes of a violation. Use New to write a checker with custom rules.
 //
 // Owns: the Checker interface; the rules, each with the guarantee that it quotes; and the built-in checkers:
 // agreement, durability, liveness, effects, fenced-effects, belief, phantom, orphan, lock, and replies, which runs

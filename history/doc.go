@@ -1,4 +1,5 @@
-// Package history defines what a run records. Checkers and reports read nothing else.
+// Package history defines what a run records. Checkers and reports read nothing else. Its folder also has the index of a
+// history, and the decoders and readers that fill one.
 //
 // Owns: Op (a client operation, from call to return), Fact (an event at a server, a client or the simulator), Frame (a
 // packet at a client), Log (all of them, in order), their JSON, and Validate.

@@ -1,4 +1,5 @@
 // Package sim is the simulated world: hosts on a network, the processes on them, and the faults that hit them.
+// Its folder is the whole simulator, also for Go programs (guest) and real processes (host).
 //
 // A service enters as a Server, which is a boot function and three methods, or as a Guest. A custom kind of fault
 // enters by Register, and acts through a Strike.
