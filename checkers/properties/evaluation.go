@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/checkers/internal/stack"
+	"github.com/zoobreak/zoobreak/checkers/properties/internal/stack"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 )

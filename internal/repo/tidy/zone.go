@@ -54,7 +54,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"zootest/internal/testcache", "reads the logs of workers"},
 	{"sim/host/gotest", "shares a testing.T with guests, and starts their cleanups"},
 	{"checkers/properties/external", "talks to a real process, and limits its time"},
-	{"checkers/internal/stack", "reads the Go stack of a panic"},
+	{"checkers/properties/internal/stack", "reads the Go stack of a panic"},
 	{"internal/lib/gojson", "reaches unexported fields through pointers"},
 	{"internal/lib/filelock", "waits for other processes"},
 	{"internal/lib/lifeline", "starts processes, and passes signals on"},
