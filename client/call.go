@@ -5,9 +5,7 @@ import (
 	"fmt"
 )
 
-// Call is a request in flight: a task waits for it, and an event completes it.
-//
-// Deprecated: only zoobreak's own client needs it. It keeps working.
+// Call is a request in flight: a task waits for it, and an event completes it. It is for implementations of Client.
 type Call[T any] struct {
 	name  string
 	ended Trigger
@@ -16,8 +14,6 @@ type Call[T any] struct {
 }
 
 // NewCall returns a pending call. Reports show its name, which should give the operation and its path.
-//
-// Deprecated: only zoobreak's own client needs it. It keeps working.
 func NewCall[T any](rt Runtime, name string) *Call[T] {
 	return &Call[T]{name: name, ended: rt.NewSignal(name)}
 }

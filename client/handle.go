@@ -3,8 +3,6 @@ package client
 import "time"
 
 // Handle implements Session for a client library.
-//
-// Deprecated: only zoobreak's own client needs it. It keeps working.
 type Handle struct {
 	rt      Runtime
 	id      SessionID
@@ -17,8 +15,6 @@ type Handle struct {
 var _ Session = (*Handle)(nil)
 
 // NewHandle returns the handle of a session that is not yet established.
-//
-// Deprecated: only zoobreak's own client needs it. It keeps working.
 func NewHandle(rt Runtime) *Handle {
 	return &Handle{rt: rt, lost: rt.NewSignal("session lost"), changed: rt.NewSignal("session changed")}
 }

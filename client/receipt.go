@@ -20,9 +20,7 @@ func WithReceipt(ctx context.Context) (context.Context, *Receipt) {
 	return context.WithValue(ctx, receiptKey{}, r), r
 }
 
-// ReceiptOf returns the receipt that a call with this context must fill in, or nil.
-//
-// Deprecated: only zoobreak's own client needs it. It keeps working.
+// ReceiptOf returns the receipt that a call with this context must fill in, or nil. It is for implementations of Client.
 func ReceiptOf(ctx context.Context) *Receipt {
 	r, _ := ctx.Value(receiptKey{}).(*Receipt)
 	return r

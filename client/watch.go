@@ -52,9 +52,7 @@ type Event struct {
 	Zxid Zxid
 }
 
-// EventOf turns a server's notification into an event.
-//
-// Deprecated: only zoobreak's own client needs it. It keeps working.
+// EventOf turns a server's notification into an event. It is for implementations of Client.
 func EventOf(n wire.Notification) Event {
 	e := Event{Path: n.Path, State: Connected, Zxid: max(0, n.Zxid)}
 	switch n.Type {

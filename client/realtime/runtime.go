@@ -103,8 +103,6 @@ func (rt *Runtime) Random(purpose string, index uint64) rng.Key {
 }
 
 // Inbox returns the queue through which the network and the clock deliver their events.
-//
-// Deprecated: only zoobreak's own client needs it. It keeps working.
 func (rt *Runtime) Inbox() *inbox.Inbox { return rt.box }
 
 // Post lets an event run on the program's thread, between the steps of its tasks: the way

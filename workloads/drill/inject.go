@@ -155,7 +155,6 @@ func (r request) send(ctx context.Context, kind workloads.InjectionKind, send fu
 		return r.fail(ctx, kind)
 	}
 	err := send()
-	//lint:ignore SA1019 this stands in for the client
 	if receipt := client.ReceiptOf(ctx); receipt != nil {
 		receipt.Tries++
 	}
