@@ -49,9 +49,7 @@ func (p *Process) NotLeading(path string) { p.record(record.NotLeading{Path: pat
 func (p *Process) Retract(path string) { p.record(record.Retract{Path: path}) }
 
 // Declares reports whether the program is alive and has made a declaration.
-//
-// Deprecated: Only the simulator calls this. A program uses Running.
-func (p *Process) Declares() bool { return p.machine.Record.HasDeclared() && p.Alive() }
+func (p Incarnation) Declares() bool { return p.machine.Record.HasDeclared() && p.Alive() }
 
 // isClient reports whether the process is neither a server nor the probe.
 func (p *Process) isClient() bool { return p.spec.Index > 0 }

@@ -31,7 +31,7 @@ type machine struct {
 	*world
 	t    *testing.T
 	disk *fs.Disk
-	p    *guest.Process
+	p    guest.Incarnation
 }
 
 func onMachine(t *testing.T, c fs.Config, story func(m *machine)) {
@@ -42,7 +42,7 @@ func onMachine(t *testing.T, c fs.Config, story func(m *machine)) {
 
 // boot runs the next incarnation for a second, and kills it.
 func (m *machine) boot(program func(dir string)) {
-	if m.p == nil {
+	if m.p.Process == nil {
 		m.p = m.b.NewProcess(guest.Spec{Index: 1, Name: "A", Host: m.net.AddHost("10.1.0.1"), Log: &m.log, Disk: m.disk, Seed: m.key})
 	} else {
 		m.p = m.p.Next()

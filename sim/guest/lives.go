@@ -8,16 +8,16 @@ import (
 // MaxLives is how many incarnations all in-process guests of a world can have together.
 const MaxLives = exact.Most
 
+// Incarnation is a process as the simulator controls it, from one start to the next kill. The program gets only the
+// Process, so it cannot start, pause or kill itself.
+type Incarnation struct{ *Process }
+
 // Alive reports whether the program has started, and has neither returned nor been killed.
-//
-// Deprecated: Only the simulator calls this. A program uses Running.
-func (p *Process) Alive() bool { return p.began && !p.ended.Load() && !p.dead.Load() }
+func (p Incarnation) Alive() bool { return p.began && !p.ended.Load() && !p.dead.Load() }
 
 // Kill ends this incarnation: none of its goroutines runs again before the run is over, and its operations stay
 // pending. The caller closes its connections. It needs tier B.
-//
-// Deprecated: Only the simulator calls this. Use a fault of the plan instead.
-func (p *Process) Kill() {
+func (p Incarnation) Kill() {
 	p.leaveSyncPoints()
 	p.kill()
 	p.b.deliver() // what it has asked for at this very instant it did while it lived
@@ -29,9 +29,7 @@ func (p *Process) Kill() {
 }
 
 // Next returns the incarnation that follows a killed one. It has the same clocks and disk, and its own randomness.
-//
-// Deprecated: Only the simulator calls this. Use a fault of the plan instead.
-func (p *Process) Next() *Process {
+func (p Incarnation) Next() Incarnation {
 	if !p.dead.Load() {
 		panic("guest: " + p.spec.Name + " begins another life before it is killed")
 	}
@@ -51,16 +49,10 @@ func (p *Process) Life() int {
 }
 
 // Clock returns the clocks of the host, for faults to change.
-//
-// Deprecated: Only the simulator calls this. A program uses package time.
-func (p *Process) Clock() *Clock { return p.clock }
+func (p Incarnation) Clock() *Clock { return p.clock }
 
 // Hold delays what the program declares about its lock while the process is isolated.
-//
-// Deprecated: Only the simulator calls this. Use a fault of the plan instead.
-func (p *Process) Hold() { p.machine.Record.Hold() }
+func (p Incarnation) Hold() { p.machine.Record.Hold() }
 
 // Unhold lifts one Hold.
-//
-// Deprecated: Only the simulator calls this. Use a fault of the plan instead.
-func (p *Process) Unhold() { p.machine.Record.Unhold() }
+func (p Incarnation) Unhold() { p.machine.Record.Unhold() }

@@ -100,7 +100,7 @@ func (p *Process) releaseHeld(chosen func(heldGoroutine) bool) bool {
 // a lock that all guests share, so it first runs until it blocks by itself.
 func (p *Process) leaveSyncPoints() {
 	if p.releaseHeld(func(g heldGoroutine) bool { return g.event == syncPoint }) {
-		p.Resume()
+		Incarnation{p}.Resume()
 		p.b.quiesce()
 	}
 }

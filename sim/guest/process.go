@@ -71,8 +71,6 @@ func RulesOf(p *Process) ProgramRules { return p.spec.Rules }
 //   - watchers and elections: View, ViewChildren, Registered, Leading, NotLeading
 //   - operations for custom checkers: Invoke
 //   - logging: Printf, Logger
-//
-// The deprecated methods are for the simulator. They keep working, but a program must not call them.
 type Process struct {
 	// own is set in a client that is a real process. It then has neither b nor machine.
 	own *ownProcess
@@ -105,7 +103,7 @@ type Process struct {
 }
 
 // NewProcess makes a process and gives it to its host. For the driver.
-func (b *Bubble) NewProcess(spec Spec) *Process {
+func (b *Bubble) NewProcess(spec Spec) Incarnation {
 	if b.k == nil {
 		panic("guest: a process needs a kernel: call Use before NewProcess")
 	}
@@ -124,7 +122,7 @@ func (b *Bubble) NewProcess(spec Spec) *Process {
 }
 
 // newLife returns the front end of an incarnation.
-func (b *Bubble) newLife(spec Spec, c *Clock, m *machine.Machine) *Process {
+func (b *Bubble) newLife(spec Spec, c *Clock, m *machine.Machine) Incarnation {
 	p := &Process{b: b, spec: spec, machine: m, clock: c, number: len(b.processes) + 1}
 	p.stopAt.Store(int64(clock.Never))
 	p.ctx, p.cancel = context.WithCancel(context.Background())
@@ -132,13 +130,11 @@ func (b *Bubble) newLife(spec Spec, c *Clock, m *machine.Machine) *Process {
 	spec.Host.Run(owner{p})
 	spec.Host.Attach(owner{p})
 	p.mount()
-	return p
+	return Incarnation{p}
 }
 
 // Start runs the program as a goroutine of the bubble, from the current instant.
-//
-// Deprecated: Only the simulator calls this. Programs are started by package zootest or scenarios.
-func (p *Process) Start(program func(*Process)) {
+func (p Incarnation) Start(program func(*Process)) {
 	if p.began {
 		panic("guest: the program of " + p.spec.Name + " is started twice")
 	}
@@ -146,11 +142,11 @@ func (p *Process) Start(program func(*Process)) {
 	p.machine.Record.Start()
 	go func() {
 		defer p.ended.Store(true) // after runtime.Goexit too
-		defer p.b.inbox.offer(p, 0, recorded{record.Returned{}})
+		defer p.b.inbox.offer(p.Process, 0, recorded{record.Returned{}})
 		defer p.caught()
 		p.main.Store(int64(thisGoroutine().id))
 		p.enter()
-		program(p)
+		program(p.Process)
 	}()
 }
 
@@ -161,9 +157,7 @@ func (p *Process) caught() {
 }
 
 // StopAt makes Running false from the given instant on.
-//
-// Deprecated: Only the simulator calls this. Set the duration of the world instead.
-func (p *Process) StopAt(t clock.Instant) {
+func (p Incarnation) StopAt(t clock.Instant) {
 	p.stopAt.Store(int64(t))
 	if left := t.Sub(p.b.now()); left > 0 {
 		time.AfterFunc(left, p.cancel)
@@ -178,7 +172,7 @@ func (p *Process) Stop() {
 		p.cancel()
 		return
 	}
-	p.StopAt(0)
+	Incarnation{p}.StopAt(0)
 }
 
 // Running reports whether the program should go on. Once it is false, the program must return soon.

@@ -70,9 +70,7 @@ func (p *Process) tell(method string, r record.Request) {
 
 // Serve is Start for a server. If the program returns while Running is true, the Supervisor is notified that it
 // exited.
-//
-// Deprecated: Only the simulator calls this. Programs are started by package zootest or scenarios.
-func (p *Process) Serve(program func(*Process)) {
+func (p Incarnation) Serve(program func(*Process)) {
 	p.Start(func(p *Process) {
 		program(p)
 		if p.Running() {
@@ -86,9 +84,7 @@ func (p *Process) Serve(program func(*Process)) {
 const probeInterval = 100 * time.Millisecond
 
 // Probe is Start for a program that repeats an attempt until it succeeds, and records each as a history.Probe.
-//
-// Deprecated: Only the simulator calls this. Set zootest.Cluster.Probe instead.
-func (p *Process) Probe(attempt func(*Process) error) {
+func (p Incarnation) Probe(attempt func(*Process) error) {
 	p.Start(func(p *Process) {
 		for ; p.Running(); time.Sleep(probeInterval) {
 			// An attempt may record operations itself, as process 0 or above; they must not count as overlapping this one.

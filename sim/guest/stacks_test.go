@@ -16,7 +16,7 @@ github.com/zoobreak/zoobreak/sim/guest.(*Process).Running(0xc000102008)
 	/src/sim/guest/process.go:112 +0x2c
 example.org/app.poll(0xc000102008)
 	/src/app/poll.go:62 +0x40
-created by github.com/zoobreak/zoobreak/sim/guest.(*Process).Start in goroutine 7
+created by github.com/zoobreak/zoobreak/sim/guest.Incarnation.Start in goroutine 7
 	/src/sim/guest/process.go:80 +0x1
 `
 	list := parseGoroutines(stack)

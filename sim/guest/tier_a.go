@@ -73,14 +73,10 @@ func trueTime() (nanoseconds int64) { return time.Now().UnixNano() }
 func (p *Process) wake() {}
 
 // Pause stops the goroutines and timers of the program until Resume. It needs tier B.
-//
-// Deprecated: Only the simulator calls this. Use a fault of the plan instead.
-func (p *Process) Pause() { panic(stock) }
+func (p Incarnation) Pause() { panic(stock) }
 
 // Resume ends a Pause, and returns how many goroutines wake late.
-//
-// Deprecated: Only the simulator calls this. Use a fault of the plan instead.
-func (p *Process) Resume() (late int) { panic(stock) }
+func (p Incarnation) Resume() (late int) { panic(stock) }
 
 func (p *Process) kill() { panic(stock) }
 

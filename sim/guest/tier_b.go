@@ -54,18 +54,14 @@ func (p *Process) wake() {
 func (p *Process) kill() { exact.Kill(p.number) }
 
 // Pause stops the goroutines and timers of the program until Resume. It needs tier B.
-//
-// Deprecated: Only the simulator calls this. Use a fault of the plan instead.
-func (p *Process) Pause() {
+func (p Incarnation) Pause() {
 	if !p.dead.Load() {
 		exact.Pause(p.number)
 	}
 }
 
 // Resume ends a Pause, and returns how many goroutines wake late.
-//
-// Deprecated: Only the simulator calls this. Use a fault of the plan instead.
-func (p *Process) Resume() (late int) {
+func (p Incarnation) Resume() (late int) {
 	if p.dead.Load() {
 		return 0
 	}

@@ -51,7 +51,7 @@ func newWorld(b *guest.Bubble, seed uint64) *world {
 	return w
 }
 
-func (w *world) process() *guest.Process {
+func (w *world) process() guest.Incarnation {
 	i := len(w.clients) + 1
 	h := w.net.AddHost(fmt.Sprintf("10.1.0.%d", i))
 	w.clients = append(w.clients, h)
@@ -60,7 +60,7 @@ func (w *world) process() *guest.Process {
 }
 
 // isolate cuts a client off, as a fault does; the function it returns heals.
-func (w *world) isolate(p *guest.Process, h *simnet.Host) (heal func()) {
+func (w *world) isolate(p guest.Incarnation, h *simnet.Host) (heal func()) {
 	var mattered int
 	others := []*simnet.Host{w.server, w.resource}
 	p.Hold()

@@ -1,7 +1,5 @@
 //go:build zoobreak_exact && linux && (amd64 || arm64)
 
-//lint:file-ignore SA1019 This test drives a guest by itself, as the simulator does.
-
 package disktest_test
 
 import (
@@ -36,7 +34,7 @@ type machine struct {
 	t    *testing.T
 	k    *kernel.Kernel
 	disk *fs.Disk
-	p    *guest.Process
+	p    guest.Incarnation
 }
 
 func onMachine(t *testing.T, use func(m *machine)) {

@@ -1,5 +1,3 @@
-//lint:file-ignore SA1019 This file is the driver, for which the deprecated methods of guest.Process exist.
-
 package runner
 
 import (
@@ -100,7 +98,7 @@ func (r bubbleRuntime) Teardown() bool { return r.bubble.Teardown() }
 
 // inProcessGuest implements deployment.Guest. Package guest leaves its methods out of the stacks that it reports.
 type inProcessGuest struct {
-	process *guest.Process
+	process guest.Incarnation
 	role    resolved.Role
 	ops     planned.Table[workloads.Op]
 	server  bool

@@ -13,7 +13,7 @@ const MaxSites = 24
 
 // harness has the prefixes of the functions that call a program's function. An inlined closure is named after its caller.
 var harness = []string{
-	simulator + "/sim/guest.(*Process).Start", simulator + "/scenarios/internal/runner.(*inProcessGuest).",
+	simulator + "/sim/guest.Incarnation.Start", simulator + "/scenarios/internal/runner.(*inProcessGuest).",
 	simulator + "/scenarios/internal/runner.(*world).", simulator + "/scenarios.Cluster.", simulator + "/zootest.World.scenario.", simulator + "/zootest.Hunt.",
 	simulator + "/sim/guest.(*ownProcess).",
 }
