@@ -5,7 +5,6 @@ import (
 	"math"
 	"regexp"
 	"strconv"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/wire/behaviors"
 )
@@ -59,9 +58,6 @@ func (v *Version) UnmarshalText(text []byte) (err error) {
 	}
 	return err
 }
-
-// Is39 reports whether the version is a release of 3.9.
-func (v Version) Is39() bool { return strings.HasPrefix(behaviors.Of(v).Release, "3.9.") }
 
 // opUnknown is an operation that no release has.
 const opUnknown OpCode = math.MaxInt32

@@ -26,9 +26,6 @@ type Promise struct {
 // OfZooKeeper returns what ZooKeeper documents, the one thing included that it says it does not promise.
 func OfZooKeeper() []Promise { return slices.Clone(ofZooKeeper) }
 
-// OfRecipes returns what a recipe may promise. Not every one does.
-func OfRecipes() []Promise { return slices.Clone(ofRecipes) }
-
 // Promises returns all of them.
 func Promises() []Promise { return slices.Concat(ofZooKeeper, ofRecipes) }
 

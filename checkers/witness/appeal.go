@@ -28,7 +28,7 @@ type gap struct {
 	room  int      // for so many changes, since the trace before
 	sent  need     // writes of unknown outcome, since the beginning
 	life  lifetime // the shortest of a node that one of them makes
-	known int      // doubts when it was reckoned: a Stream learns of more
+	known int      // how many doubts there were when it was computed
 }
 
 // attempt is an explanation, as far as it has got.

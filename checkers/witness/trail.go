@@ -41,7 +41,7 @@ func (l lifetime) shorter(other lifetime) lifetime {
 	return lifetime{min(l.until, other.until), l.vague || other.vague}
 }
 
-// trailLength is how far an appeal looks back at least. Without a limit a Stream would keep all of its history.
+// trailLength is how far an appeal looks back at least. The limit bounds the memory of a node.
 const trailLength = 256
 
 // record adds to the trail of a node, if a write of unknown outcome names it. That is before the tree learns of it.

@@ -12,9 +12,6 @@ import (
 // Listen implements net.Network.
 func (h *Host) Listen(p net.Port) { h.listening[p] = true }
 
-// Unlisten undoes Listen: who dials the port from now on is refused.
-func (h *Host) Unlisten(p net.Port) { delete(h.listening, p) }
-
 // Dial implements net.Network.
 func (h *Host) Dial(to net.Addr) net.Conn {
 	name, port, err := to.Split()

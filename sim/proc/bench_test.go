@@ -14,8 +14,8 @@ import (
 )
 
 // sleepers is a program of n tasks that do nothing but sleep, each at its own pace.
-func sleepers(k *kernel.Kernel, n int, ctx context.Context, w *proc.Watchdog) *proc.Runtime {
-	rt := proc.New(k, proc.Config{Name: "bench", Random: rng.New(1), Watchdog: w})
+func sleepers(k *kernel.Kernel, n int, ctx context.Context) *proc.Runtime {
+	rt := proc.New(k, proc.Config{Name: "bench", Random: rng.New(1)})
 	for i := range n {
 		rt.Spawn("sleeper", func() {
 			for pace := time.Duration(i%97 + 1); rt.Sleep(ctx, pace) == nil; {
@@ -34,21 +34,14 @@ func BenchmarkParkResume(b *testing.B) {
 		name  string
 		tasks int
 		ctx   context.Context
-		watch bool
 	}{
-		{"15 tasks", 15, context.Background(), false},
-		{"1000 tasks", 1000, context.Background(), false},
-		{"15 tasks, watched", 15, context.Background(), true},
-		{"15 tasks, cancelable", 15, cancelable, false},
+		{"15 tasks", 15, context.Background()},
+		{"1000 tasks", 1000, context.Background()},
+		{"15 tasks, cancelable", 15, cancelable},
 	} {
 		b.Run(c.name, func(b *testing.B) {
-			var w *proc.Watchdog
-			if c.watch {
-				w = proc.NewWatchdog(time.Minute, func(r string) { panic(r) })
-				defer w.Stop()
-			}
 			k := kernel.New()
-			rt := sleepers(k, c.tasks, c.ctx, w)
+			rt := sleepers(k, c.tasks, c.ctx)
 			require.NoError(b, k.Run(1000))
 			k.StopAfter(k.Events() + uint64(b.N))
 			b.ReportAllocs()

@@ -2,8 +2,7 @@
 // thread of its own; it is a coroutine that events of the kernel resume.
 //
 // Owns: the virtual twin of client.Runtime: tasks, signals, contexts with virtual
-// deadlines, kill, pause, the report of a deadlock, and the watchdog over code that waits
-// for something real.
+// deadlines, kill, pause, and the report of a deadlock.
 //
 // Does not own: the interface that programs are written against (client), or what a call
 // of a client library does: that completes a client.Call from its own events.

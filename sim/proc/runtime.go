@@ -21,8 +21,7 @@ type Config struct {
 	Random rng.Key
 	// Failed is told that a task panicked, after all tasks have ended. Nil stops the
 	// kernel instead: a failure that nobody looks for must not look like success.
-	Failed   func(error)
-	Watchdog *Watchdog // nil: nobody watches
+	Failed func(error)
 	// Machine is where the program runs. Nil is a program outside of all machines, whose
 	// clock is the world's.
 	Machine Machine

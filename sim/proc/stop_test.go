@@ -250,15 +250,13 @@ func TestNothingLeaks(t *testing.T) {
 }
 
 // In steady state an event costs no allocation, with and without a context that can be
-// cancelled, with a timeout that is not reached, and with a watchdog.
+// cancelled, and with a timeout that is not reached.
 func TestParkAndResumeAllocateNothing(t *testing.T) {
 	s := tell(t)
 	ctx, cancel := s.WithTimeout(background, time.Hour)
 	defer cancel()
 	k := s.k
-	w := proc.NewWatchdog(time.Minute, func(string) {})
-	defer w.Stop()
-	programs := []*proc.Runtime{sleepers(k, 5, background, nil), sleepers(k, 5, ctx, nil), sleepers(k, 5, background, w)}
+	programs := []*proc.Runtime{sleepers(k, 5, background), sleepers(k, 5, ctx)}
 	now := clock.Instant(1000)
 	step := func() { now += 100; require.NoError(t, k.Run(now)) }
 	step()

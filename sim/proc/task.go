@@ -160,9 +160,6 @@ func (t *Task) run() {
 		t.next, _ = iter.Pull(t.main) // nothing to stop: every task runs to its end, see Kill
 	}
 	t.resumption, t.state, t.rt.current = 0, running, t
-	if w := t.rt.cfg.Watchdog; w != nil {
-		defer w.leave(w.enter(t))
-	}
 	t.next()
 	if t.state != ended {
 		t.rt.current = nil

@@ -91,7 +91,7 @@ func TestPathsThatLeaveTheDisk(t *testing.T) {
 	h.Mkdir(nil, "d", 0o700)
 	h.Symlink("/usr/lib", nil, "lib")
 	for path, want := range map[string]string{"lib/x": "/usr/lib/x", "d/../../etc": "/etc", "..": "/", "../data/d": "", "d/..": "", "lib": ""} {
-		outside, _ := h.Leaves(nil, path, false)
+		outside, _ := h.Locate(nil, path, false)
 		require.Equal(t, want, outside, path)
 	}
 }

@@ -67,14 +67,8 @@ type resolution struct {
 	reached  *node  // the last node that it found
 }
 
-// Leaves reports whether a path leads out of the disk, by ".." or a symbolic link, and returns the absolute
-// path at which it continues. The other calls fail with ENOENT on such a path.
-func (m *Mount) Leaves(dir *File, path string, follow bool) (outside string, leaves bool) {
-	outside, _ = m.Locate(dir, path, follow)
-	return outside, outside != ""
-}
-
-// Locate is Leaves, with an empty path if it stays. Real says whether the file, or else the last one on the way to it, is so: see File.Real.
+// Locate returns the absolute path at which a path continues if it leads out of the disk, by ".." or a symbolic link, and else
+// an empty one. The other calls fail with ENOENT on such a path. Real is File.Real of the file, or of the last one on the way to it.
 func (m *Mount) Locate(dir *File, path string, follow bool) (outside string, real bool) {
 	r := resolution{mount: m, reached: m.start(dir)}
 	r.from(dir, path, follow || strings.HasSuffix(path, "/"))
