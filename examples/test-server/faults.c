@@ -1,4 +1,4 @@
-/* Loses a reply and expires a session under the synchronous API of ZooKeeper's C client. See docs/test-server.md.
+/* Loses a reply and expires a session under the synchronous API of ZooKeeper's C client. See docs/reference/test-server.md.
  * CONNECT, FAULTS and TOKEN come from the environment. Build: cc faults.c -lzookeeper_mt -lcurl -lpthread */
 #define THREADED
 #include <assert.h>

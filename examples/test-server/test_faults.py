@@ -1,4 +1,4 @@
-"""Injects each fault of "zoobreak serve --dev --faults" between two calls of kazoo. See docs/test-server.md."""
+"""Injects each fault of "zoobreak serve --dev --faults" between two calls of kazoo. See docs/reference/test-server.md."""
 # mypy: allow-untyped-defs, allow-untyped-calls
 import json
 import os

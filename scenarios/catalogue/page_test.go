@@ -42,13 +42,12 @@ func TestPageOfNaiveRecipes(t *testing.T) {
 	b.WriteString("| | naive recipe | violates | failing seeds | smallest plan |\n|---|---|---|---|---|\n")
 	for _, p := range Pairs() {
 		m := loadMeasurement(t, p.ID)
-		id := fmt.Sprintf("<a id=%q></a>%s", strings.ToLower(p.ID), p.ID)
 		name := p.Name
 		if p.Policy != "" {
 			name += fmt.Sprintf(" (with the retry policy `%s`)", p.Policy)
 		}
 		plan := count(m.Faults, "fault") + ", " + count(m.Ops, "operation")
-		fmt.Fprintf(&b, "| %s | %s | %s | %d in %d | %s |\n", id, name, p.Rule, m.Broke, m.Seeds, plan)
+		fmt.Fprintf(&b, "| %s | %s | %s | %d in %d | %s |\n", p.ID, name, p.Rule, m.Broke, m.Seeds, plan)
 	}
 	isPage(t, page, b.String())
 }

@@ -30,14 +30,14 @@ var link = regexp.MustCompile(`\]\(([^)#:]*)(?:#([^)]*))?\)`)
 var code = regexp.MustCompile("(?s)```.*?```|`[^`]*`")
 
 var (
-	heading     = regexp.MustCompile(`(?m)^#+ (.*)$|<a (?:id|name)="([^"]*)"`)
+	heading     = regexp.MustCompile(`(?m)^#+ (.*)$`)
 	notInAnchor = regexp.MustCompile(`[^\pL\pN _-]`)
 )
 
 // anchors returns the fragments that GitHub gives to the headings of a page.
 func anchors(page string) (all []string) {
 	for _, m := range heading.FindAllStringSubmatch(page, -1) {
-		all = append(all, strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(m[1]+m[2]), ""), " ", "-"))
+		all = append(all, strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-"))
 	}
 	return all
 }
