@@ -8,6 +8,9 @@ import (
 	"github.com/zoobreak/zoobreak/wire"
 )
 
+// LaggingServer is the signature of a write that only some servers have at the end.
+const LaggingServer = ackedDurable + ": write missing from a server"
+
 // Durability judges that every acknowledged write is part of the history of every server
 // that runs at the end.
 func Durability() Checker {

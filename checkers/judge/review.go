@@ -46,7 +46,7 @@ func Review(out *outcome.Outcome, c Controls) {
 	c.quoteOwnFailures(out)
 	for _, row := range reviews {
 		if row.clears != nil {
-			out.Reinstate(func(d outcome.Doubt) bool { return row.clears(c, d) })
+			reinstate(out, func(d outcome.Doubt) bool { return row.clears(c, d) })
 			continue
 		}
 		known := len(out.Doubts)

@@ -3,18 +3,12 @@ package judge
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // These rows apply to a whole check, before its findings become entries. What they withhold is no violation, or leaves the
 // check undecided, so none of them makes a run with a violation pass.
-
-// Unsettled wraps a checker for runs in which correct servers may not have recovered by the end.
-func Unsettled(c checkers.Checker, reason string) checkers.Checker {
-	return checkers.Inconclusive(c, reason)
-}
 
 // NeverWorked leaves a failing check undecided, because the call that fails has not succeeded in the whole run.
 func NeverWorked(c outcome.Check, reason string) outcome.Check {

@@ -1,8 +1,6 @@
 package outcome
 
 import (
-	"slices"
-
 	"github.com/zoobreak/zoobreak/history"
 )
 
@@ -30,23 +28,6 @@ func (o *Outcome) SetAside(explain func(Finding) []history.Limit) {
 			c.Settle()
 		}
 	}
-}
-
-// Reinstate makes findings again of the doubts for which cleared returns true. The run then fails.
-func (o *Outcome) Reinstate(cleared func(Doubt) bool) {
-	o.Doubts = slices.DeleteFunc(o.Doubts, func(d Doubt) bool {
-		if !cleared(d) {
-			return false
-		}
-		i := slices.IndexFunc(o.Checks, func(c Check) bool { return c.Name == d.Finding.Checker })
-		if i < 0 {
-			i, o.Checks = len(o.Checks), append(o.Checks, Check{Name: d.Finding.Checker, Examined: 1})
-		}
-		c := &o.Checks[i]
-		c.Findings, c.Verdict, c.Reason = append(c.Findings, d.Finding), Fail, ""
-		o.Verdict, o.Reason = Fail, ""
-		return true
-	})
 }
 
 // Undecided returns the limit because of which the run has no verdict, if there is one.

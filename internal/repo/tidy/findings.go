@@ -14,14 +14,11 @@ const judgePackage = "checkers/judge"
 // releasedWriters are the released functions that do so too, each with the declaration that does the writing.
 // They must stay where users import them, so they count as parts of the judge: nobody else may call them.
 var releasedWriters = map[string]string{
-	setAside:                               setAside,
-	reinstate:                              reinstate,
-	modulePrefix + "checkers.Inconclusive": "(" + modulePrefix + "checkers.inconclusive).Check",
+	setAside: setAside,
 }
 
 const (
-	setAside  = "(*" + modulePrefix + "history/outcome.Outcome).SetAside"
-	reinstate = "(*" + modulePrefix + "history/outcome.Outcome).Reinstate"
+	setAside = "(*" + modulePrefix + "history/outcome.Outcome).SetAside"
 )
 
 // checkFindings complains about each assignment that can remove a finding or a line of the ledger, or change a class, and about
