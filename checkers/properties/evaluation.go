@@ -2,11 +2,11 @@ package properties
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/properties/internal/stack"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // evaluation follows one function of the tree through a history.
@@ -63,7 +63,7 @@ func shorten(message string) string {
 	if len(message) <= maxMessage {
 		return message
 	}
-	return fmt.Sprintf("%s... (%d more bytes)", strings.ToValidUTF8(message[:maxMessage], ""), len(message)-maxMessage)
+	return fmt.Sprintf("%s... (%d more bytes)", printable.Clip(message, maxMessage, ""), len(message)-maxMessage)
 }
 
 // catch turns a panic of the function into a finding. Nothing can stop runtime.Goexit, so that becomes a panic which says why.

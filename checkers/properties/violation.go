@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -82,11 +83,11 @@ func (r read) describe(changed bool) recorded.NodeRead {
 }
 
 func (v version) describe() recorded.NodeState {
-	data := v.data
-	if len(data) > maxData {
-		data = data[:maxData] + "..."
+	data := printable.Clip(v.data, maxData, "?")
+	if len(v.data) > maxData {
+		data += "..."
 	}
-	return recorded.NodeState{Exists: v.exists, Data: strings.ToValidUTF8(data, "?"), Owner: v.owner}
+	return recorded.NodeState{Exists: v.exists, Data: data, Owner: v.owner}
 }
 
 // undo returns the children that a node had before the transaction.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // empty stands for the empty word, which would be lost between two blanks.
@@ -88,5 +89,5 @@ const maxText = 2000
 
 // Text returns a word that is meant for people, in a form that JSON stores unchanged.
 func Text(word string) string {
-	return strings.ToValidUTF8(word[:min(len(word), maxText)], "?")
+	return printable.Clip(word, maxText, "?")
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
@@ -46,7 +47,7 @@ func (g *Guest) KillStep() {
 const stepLines = 20
 
 func (g *Guest) stepPrinted(text string) {
-	text = strings.ToValidUTF8(text[:min(len(text), maxKeptLine)], "?")
+	text = printable.Clip(text, maxKeptLine, "?")
 	g.machine.Record.Do(record.Output{Line: text})
 	kept := g.step.Output
 	g.step.Output = append(kept[max(0, len(kept)-stepLines+1):], g.paths().RealText(text))

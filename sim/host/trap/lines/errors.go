@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/logline"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 const (
@@ -201,5 +202,5 @@ func (e *Errors) messageOf(text string) string {
 		text = e.Levels.Message(text)
 	}
 	text = javaThread.ReplaceAllLiteralString(text, "")
-	return strings.ToValidUTF8(text[:min(len(text), maxMessage)], "")
+	return printable.Clip(text, maxMessage, "")
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // tally counts what all incarnations of a process declare.
@@ -97,8 +98,9 @@ func (r *Reader) Declared(role string) outcome.Declared {
 }
 
 func shorten(text string, limit int) string {
+	clipped := printable.Clip(text, limit, "?")
 	if len(text) > limit {
-		text = text[:limit] + "..."
+		clipped += "..."
 	}
-	return strings.ToValidUTF8(text, "?")
+	return clipped
 }

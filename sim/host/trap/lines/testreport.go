@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // TestReport finds the first failed test in the output of a test runner.
@@ -66,7 +67,7 @@ const maxReportLines = 60
 
 // Read takes the next line of standard output or error.
 func (r *TestReport) Read(line string, now clock.Instant) {
-	line = strings.ToValidUTF8(line[:min(len(line), 300)], "")
+	line = printable.Clip(line, 300, "")
 	if passedTest.MatchString(line) {
 		r.PassedAt = now
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 const (
@@ -122,7 +123,7 @@ func exceptionIn(report []string) history.ProcessFailure {
 	}
 	f.Place = cmp.Or(ownFrame(report), f.Place)
 	f.Message = javaThread.ReplaceAllLiteralString(f.Message, "")
-	f.Message = strings.ToValidUTF8(f.Message[:min(len(f.Message), maxMessage)], "")
+	f.Message = printable.Clip(f.Message, maxMessage, "")
 	return f
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // Moment is when an exception is seen, and what the simulator has done to its program by then.
@@ -60,7 +61,7 @@ func (e Exception) isQuotedIn(message string) bool {
 
 // Crash returns it as a history has it.
 func (e Exception) Crash(client int) recorded.ProvokedCrash {
-	text, site := strings.ToValidUTF8(e.Text[:min(len(e.Text), maxText)], ""), e.site()
+	text, site := printable.Clip(e.Text, maxText, ""), e.site()
 	crash := recorded.Crash{Exception: e.typeName(), Place: site.Function, Message: text}
 	if site.Line > 0 {
 		if !strings.Contains(text, ":") { // a type is known by the colon or the end after it
