@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // Analysis says what a finding hangs on. It was found out by running variants of its plan.
@@ -171,7 +172,7 @@ func (c *Cone) sentences() (all []string) {
 	if c == nil {
 		return nil
 	}
-	all = []string{fmt.Sprintf("Of the run's %s, %d can have influenced the contradicting events.", count(c.Of, "event"), c.Events)}
+	all = []string{fmt.Sprintf("Of the run's %s, %d can have influenced the contradicting events.", printable.Count(c.Of, "event"), c.Events)}
 	for _, p := range c.Pasts {
 		for _, other := range p.Unaware {
 			all = append(all, fmt.Sprintf("When %s, at %s, no message can have informed it of this: %s.", p.Text, p.At, other))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // What fits on one screen.
@@ -53,7 +54,7 @@ func Brief(w io.Writer, f Finding) error {
 func (f Finding) briefOrigin() string {
 	origin := "Seed " + oneLine(f.Outcome.Seed)
 	if f.ShrunkTo != (Size{}) {
-		origin += ", " + count(f.ShrunkTo.Faults, "fault")
+		origin += ", " + printable.Count(f.ShrunkTo.Faults, "fault")
 	}
 	return origin + ": " + f.Confirmed() + "."
 }

@@ -3,12 +3,14 @@ package reports
 import (
 	"cmp"
 	"fmt"
-	"github.com/zoobreak/zoobreak/reports/correct"
 	"maps"
 	"math"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
 // Table is text in rows and columns.
@@ -30,15 +32,15 @@ func (t *Table) add(cells ...any) {
 func (c *Campaign) Headline() string {
 	hunted, came := strings.Join(c.Scenarios, ", "), "nothing found"
 	if len(c.Scenarios) > 4 {
-		hunted = count(len(c.Scenarios), "scenario")
+		hunted = printable.Count(len(c.Scenarios), "scenario")
 	}
 	switch {
 	case len(c.Findings) > 0:
-		came = count(len(c.Findings), "finding")
+		came = printable.Count(len(c.Findings), "finding")
 	case len(c.Doubts) > 0:
 		came = "no verdict"
 	}
-	return fmt.Sprintf("%s: %s in %s", hunted, came, count(c.Runs, "run"))
+	return fmt.Sprintf("%s: %s in %s", hunted, came, printable.Count(c.Runs, "run"))
 }
 
 // PropertyTable lists the properties of one standing.
@@ -81,7 +83,7 @@ func (c Coverage) Sample() string {
 		return "No states of the ensemble were sampled."
 	}
 	return fmt.Sprintf("A sample of %s reached %s of the ensemble; the last new one was in run %d of the sample.",
-		count(c.Sampled, "run"), count(c.States, "distinct state"), c.LastNew)
+		printable.Count(c.Sampled, "run"), printable.Count(c.States, "distinct state"), c.LastNew)
 }
 
 // StrategyTable compares the strategies.

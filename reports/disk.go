@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
 
@@ -36,7 +37,7 @@ func damageText(d *history.DiskDamage) string {
 	case history.BitFlipped:
 		return fmt.Sprintf("has a bit flipped in %s, in byte %d", name(d.Path), d.Offset)
 	case history.CutShort:
-		return fmt.Sprintf("has %s truncated from %d to %s", name(d.Path), d.Offset+d.Length, count(int(d.Offset), "byte"))
+		return fmt.Sprintf("has %s truncated from %d to %s", name(d.Path), d.Offset+d.Length, printable.Count(int(d.Offset), "byte"))
 	}
 	return fmt.Sprintf("has %s of %s %s", byteRange(d.Offset, d.Length), name(d.Path), name(string(d.Kind)))
 }
@@ -54,7 +55,7 @@ func diskRequestText(e *history.DiskEvent) string {
 	case e.To != "":
 		return text + " -> " + output.Abridge(e.To)
 	case e.Op == history.DiskTruncate:
-		return text + " to " + count(int(e.Length), "byte")
+		return text + " to " + printable.Count(int(e.Length), "byte")
 	case e.Length > 0:
 		return text + ", " + byteRange(e.Offset, e.Length)
 	}

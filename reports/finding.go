@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -19,9 +20,9 @@ type Size struct {
 
 func (s Size) String() string {
 	if s.Ops == 0 { // a user's program makes its own
-		return count(s.Faults, "fault") + " and " + count(s.Clients, "client")
+		return printable.Count(s.Faults, "fault") + " and " + printable.Count(s.Clients, "client")
 	}
-	return count(s.Faults, "fault") + ", " + count(s.Ops, "operation") + " and " + count(s.Clients, "client")
+	return printable.Count(s.Faults, "fault") + ", " + printable.Count(s.Ops, "operation") + " and " + printable.Count(s.Clients, "client")
 }
 
 // Finding is the input of a report: a Record, the run that shows it, and what the front end adds. If the record has no
@@ -157,7 +158,7 @@ func (f Finding) Shrunk() string {
 	if f.ShrunkFrom == f.ShrunkTo {
 		return fmt.Sprintf("Not shrunk: %s.", f.ShrunkTo)
 	}
-	return fmt.Sprintf("Shrunk from %s to %s, in %s.", f.ShrunkFrom, f.ShrunkTo, count(f.ShrinkRuns, "run"))
+	return fmt.Sprintf("Shrunk from %s to %s, in %s.", f.ShrunkFrom, f.ShrunkTo, printable.Count(f.ShrinkRuns, "run"))
 }
 
 // Confirmed says how the replays went. It calls the run deterministic only if all of them agreed.
@@ -221,11 +222,4 @@ func (f Finding) Conditions() []string {
 		}
 	}
 	return all
-}
-
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }

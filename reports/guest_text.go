@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // guestText describes a fact that only runs with guests have. It returns "" for any other.
@@ -69,7 +70,7 @@ func detailText(f *history.Fact, path string) string {
 		}
 		return "fails an assertion"
 	case factkind.DeclaredPermits:
-		return "declares that " + path + " has " + count(g.Permits, "permit")
+		return "declares that " + path + " has " + printable.Count(g.Permits, "permit")
 	case history.LeaseGranted:
 		return fmt.Sprintf("is granted a lease of %s, which lasts at least until %s", g.TTL, g.Since.Add(g.TTL))
 	case history.FinalCheckEnded:
@@ -85,7 +86,7 @@ func detailText(f *history.Fact, path string) string {
 	case factkind.NotReadyAgain:
 		return noted("is not ready again", g.Error)
 	case history.ConnectionsListed:
-		return "has " + count(len(g.Connections), "connection")
+		return "has " + printable.Count(len(g.Connections), "connection")
 	case history.Settled:
 		return "checks the declarations"
 	case history.Census:
@@ -134,11 +135,11 @@ func groupText(kind history.FactKind, g *history.Group) string {
 	case kind == history.StackPrinted:
 		return threadText(g)
 	case kind == history.LeftOpen && g.Port != 0:
-		return fmt.Sprintf("had %s to port %d open before it was told to stop", count(g.Count, "connection"), g.Port)
+		return fmt.Sprintf("had %s to port %d open before it was told to stop", printable.Count(g.Count, "connection"), g.Port)
 	case kind == history.LeftOpen:
-		return fmt.Sprintf("has %s open, dialed at %s", count(g.Count, "connection"), g.Top())
+		return fmt.Sprintf("has %s open, dialed at %s", printable.Count(g.Count, "connection"), g.Top())
 	case g.Main:
 		return fmt.Sprintf("is blocked (%s) at %s", g.State, g.Top())
 	}
-	return fmt.Sprintf("has %s blocked (%s) at %s", count(g.Count, "goroutine"), g.State, g.Top())
+	return fmt.Sprintf("has %s blocked (%s) at %s", printable.Count(g.Count, "goroutine"), g.State, g.Top())
 }

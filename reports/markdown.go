@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
@@ -136,7 +137,7 @@ func narrative(f Finding) string {
 		b.WriteString("\n" + codeBlock(s.Block, len(fmt.Sprintf("%d. ", i+1))))
 	}
 	if leftOut > 0 {
-		fmt.Fprintf(&b, "\n%s of less relevance omitted.\n", count(leftOut, "event"))
+		fmt.Fprintf(&b, "\n%s of less relevance omitted.\n", printable.Count(leftOut, "event"))
 	}
 	for line := range strings.Lines(t.libraryCalls(f, t.rows(), maxLibraryCalls)) {
 		b.WriteString("\n" + markdown(strings.TrimSpace(line)) + "\n")

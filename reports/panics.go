@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // maxFrames is how many of the program's frames a timeline shows.
@@ -46,7 +47,7 @@ func stackText(stack []history.Site, label string) string {
 		lines = append(lines, "at "+frameText(s))
 	}
 	if more := len(own) - maxFrames; more > 0 {
-		lines = append(lines, fmt.Sprintf("(%s omitted)", count(more, "frame")))
+		lines = append(lines, fmt.Sprintf("(%s omitted)", printable.Count(more, "frame")))
 	}
 	if top := slices.Index(stack, own[0]); top > 0 {
 		lines = append(lines, label+" "+frameText(stack[top-1]))

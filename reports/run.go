@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/declared"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -27,7 +28,7 @@ func Run(w io.Writer, o *outcome.Outcome) {
 		fmt.Fprintf(&b, "  warning: %s\n", strings.Join(Warning{Warning: x}.Lines(), "\n  "))
 	}
 	fmt.Fprintf(&b, "  digest %s, %s, %s, %s of virtual time\n", oneLine(o.Digest),
-		count(int(o.Events), "event"), count(o.Ops, "operation"), clock.Instant(o.VirtualNS))
+		printable.Count(int(o.Events), "event"), printable.Count(o.Ops, "operation"), clock.Instant(o.VirtualNS))
 	if o.Start.ReadyNS > 0 {
 		fmt.Fprintf(&b, "  the system was ready at %s; the plan's times count from then\n", clock.Instant(o.Start.ReadyNS))
 	}

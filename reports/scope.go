@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -277,7 +278,7 @@ func (s *Scope) addDeaths(endings outcome.Endings) {
 	for _, r := range endings {
 		if i := slices.Index(s.Checked, noCrashes); i >= 0 && r.Died > 0 {
 			s.Checked[i] = noOtherCrashes
-			s.Unchecked = append(s.Unchecked, "whether the workload's drivers survive: they had "+count(r.Died, "death"))
+			s.Unchecked = append(s.Unchecked, "whether the workload's drivers survive: they had "+printable.Count(r.Died, "death"))
 		}
 	}
 }
@@ -313,7 +314,7 @@ func (s *Scope) addIgnored(declared outcome.Declared) {
 	for _, r := range declared {
 		for _, x := range r.Ignored {
 			s.Unchecked = append(s.Unchecked, fmt.Sprintf("ignored: %s of %s that looked like a declaration, such as %q: %s",
-				count(x.Count, "line"), r.Role, x.Example, cmp.Or(x.Problem, ignoredBecause[x.Reason], string(x.Reason))))
+				printable.Count(x.Count, "line"), r.Role, x.Example, cmp.Or(x.Problem, ignoredBecause[x.Reason], string(x.Reason))))
 		}
 	}
 }

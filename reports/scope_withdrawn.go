@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -45,5 +46,5 @@ func (s *Scope) Forget(a outcome.Assertion) {
 }
 
 func heldText(a outcome.Assertion) string {
-	return fmt.Sprintf("%s %q held in %s", a.Kind, a.Name, count(a.True, "report"))
+	return fmt.Sprintf("%s %q held in %s", a.Kind, a.Name, printable.Count(a.True, "report"))
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // maxStuckSteps bounds the stacks and lists of connections in a timeline. The history has those of the other processes.
@@ -57,7 +58,7 @@ func connectionsText(all []history.Connection) string {
 			state = "not established, or closed by the peer"
 		}
 		if c.Unread > 0 {
-			state += ", " + count(c.Unread, "byte") + " unread"
+			state += ", " + printable.Count(c.Unread, "byte") + " unread"
 		}
 		lines = append(lines, fmt.Sprintf("port %d with %s: %s", c.Port, name(c.Peer), state))
 	}

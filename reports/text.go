@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/net/pcapng"
 )
 
@@ -27,7 +28,7 @@ func Text(w io.Writer, f Finding) error {
 	b.WriteString(indented(f.Finding.Detail, 2))
 	b.WriteString(f.Transactions(2))
 	if writeSteps(&b, f, t.rows()); t.leftOut > 0 {
-		fmt.Fprintf(&b, "  (%s of less relevance omitted.)\n", count(t.leftOut, "event"))
+		fmt.Fprintf(&b, "  (%s of less relevance omitted.)\n", printable.Count(t.leftOut, "event"))
 	}
 	b.WriteString(indented(t.libraryCalls(f, t.rows(), maxLibraryCalls)+t.faultsLeftOut(f), 2))
 	for _, line := range Aftermath(f.Finding, f.Outcome) {
@@ -67,7 +68,7 @@ func writeNotes(b *strings.Builder, f Finding) {
 		fmt.Fprintf(b, "  Note: %s\n", oneLine(n))
 	}
 	if more := len(f.Notes) - maxNotes; more > 0 {
-		fmt.Fprintf(b, "  (%s more in the full report.)\n", count(more, "note"))
+		fmt.Fprintf(b, "  (%s more in the full report.)\n", printable.Count(more, "note"))
 	}
 }
 

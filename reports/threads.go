@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // threadText says which threads of a real process have a stack.
@@ -15,7 +16,7 @@ func threadText(g *history.Group) string {
 	case g.State == frames.Deadlock:
 		return fmt.Sprintf("is deadlocked in its thread %q", g.Thread)
 	case g.Count > 1:
-		return "waits in " + count(g.Count, "other thread")
+		return "waits in " + printable.Count(g.Count, "other thread")
 	case g.Thread == "":
 		return "waits in another thread"
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/traffic/protocol"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/net/capture"
 	"github.com/zoobreak/zoobreak/net/pcapng"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
@@ -41,7 +42,7 @@ func (f Finding) trafficGaps() (gaps []string) {
 	}
 	if c.Omitted > 0 && len(c.Packets) > 0 {
 		gaps = append(gaps, fmt.Sprintf("%s is cut to the time from %s to %s (%s omitted)",
-			pcapng.File, c.Packets[0].Sent, c.Packets[len(c.Packets)-1].Sent, count(c.Omitted, "packet")))
+			pcapng.File, c.Packets[0].Sent, c.Packets[len(c.Packets)-1].Sent, printable.Count(c.Omitted, "packet")))
 	}
 	if slices.ContainsFunc(c.Hosts, func(h capture.Host) bool { return h.Secret }) {
 		gaps = append(gaps, "no payload is kept of a role that gets a secret from your environment or an env file")

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // Transactions draws the transactions of an anomaly, and the cycle between them if it is one. Each line begins with some spaces.
@@ -60,7 +61,7 @@ func allowedAnomalies(threats map[string]int) string {
 		seen = []string{"none"}
 	}
 	return fmt.Sprintf("%s overlapped another; anomalies seen that the level allows: %s",
-		count(threats[opname.Overlapping], "committed transaction"), strings.Join(seen, ", "))
+		printable.Count(threats[opname.Overlapping], "committed transaction"), strings.Join(seen, ", "))
 }
 
 // WithTransactions completes a scope, which may be nil, with what happened in its runs, and returns it. It adds the anomalies

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // Warning is a warning about a test, with the runs of a hunt that had it.
@@ -27,7 +28,7 @@ func (w Warning) Lines() []string {
 		about += ", in " + oneLine(w.Scenario)
 	}
 	if w.Runs > 0 {
-		about += fmt.Sprintf("; %s, first seed %s", count(w.Runs, "run"), oneLine(w.Seed))
+		about += fmt.Sprintf("; %s, first seed %s", printable.Count(w.Runs, "run"), oneLine(w.Seed))
 	}
 	lines := []string{oneLine(w.Message), about}
 	if w.Remedy != "" {

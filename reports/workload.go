@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/history/opname"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // isWorkloadCall reports whether an operation is told by returnText.
@@ -57,7 +58,7 @@ func resultText(op *history.Op) string {
 	var set []string
 	var log map[int64]string
 	if opname.Is(op, opname.FinalRead, opname.ReplicaRead) && (op.Result.Decode(&set) == nil || op.Result.Decode(&log) == nil) {
-		return count(len(set)+len(log), "value")
+		return printable.Count(len(set)+len(log), "value")
 	}
 	return name(string(op.Result))
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/disk"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -126,16 +127,9 @@ func (c *checker) manifestFile() error {
 	}
 	c.manifest, c.known = f.manifest, true
 	if c.has(manifestFile) {
-		c.say(manifestFile, Fine, "names %s and %s", plural(len(f.manifest.snapshots), "snapshot"), plural(len(f.manifest.logs), "log"))
+		c.say(manifestFile, Fine, "names %s and %s", printable.Count(len(f.manifest.snapshots), "snapshot"), printable.Count(len(f.manifest.logs), "log"))
 	}
 	return nil
-}
-
-func plural(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, strings.Replace(what, "batch", "batche", 1))
 }
 
 func (c *checker) snapshots() error {
@@ -147,7 +141,7 @@ func (c *checker) snapshots() error {
 			}
 			continue
 		}
-		c.say(snapshotName(z), Fine, "the state at %v: %s, %s, %s, digest %016x", z, plural(t.Len(), "znode"), plural(len(t.Sessions()), "session"), plural(int(size), "byte"), t.Digest())
+		c.say(snapshotName(z), Fine, "the state at %v: %s, %s, %s, digest %016x", z, printable.Count(t.Len(), "znode"), printable.Count(len(t.Sessions()), "session"), printable.Count(int(size), "byte"), t.Digest())
 	}
 	return nil
 }
@@ -183,9 +177,9 @@ func (c *checker) log(l *logFile, content logContent) {
 		state = "open"
 	}
 	c.say(l.name(), Fine, "log %d, %s: %v to %v, %s in %s, %s", l.number, state, l.first, content.last(),
-		plural(len(content.txns), "transaction"), plural(content.batches, "batch"), plural(content.size, "byte"))
+		printable.Count(len(content.txns), "transaction"), printable.Count(content.batches, "batch"), printable.Count(content.size, "byte"))
 	if torn := content.torn; torn != nil {
-		c.say(l.name(), Crash, "torn tail: %s from byte %d on, after %v, never acknowledged", plural(torn.Bytes, "byte"), torn.At, torn.After)
+		c.say(l.name(), Crash, "torn tail: %s from byte %d on, after %v, never acknowledged", printable.Count(torn.Bytes, "byte"), torn.At, torn.After)
 	}
 }
 
@@ -220,7 +214,7 @@ func (c *checker) start() error {
 	case len(c.names) == 0:
 		c.Start = "a server starts with an empty state"
 	default:
-		c.Start = fmt.Sprintf("a server starts in epoch %d with the state at %v, and %s after it, up to %v", img.CurrentEpoch, img.Tree.Last(), plural(len(img.Log), "transaction"), f.last)
+		c.Start = fmt.Sprintf("a server starts in epoch %d with the state at %v, and %s after it, up to %v", img.CurrentEpoch, img.Tree.Last(), printable.Count(len(img.Log), "transaction"), f.last)
 	}
 	c.Starts = true
 	return nil

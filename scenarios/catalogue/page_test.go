@@ -12,6 +12,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -46,7 +47,7 @@ func TestPageOfNaiveRecipes(t *testing.T) {
 		if p.Policy != "" {
 			name += fmt.Sprintf(" (with the retry policy `%s`)", p.Policy)
 		}
-		plan := count(m.Faults, "fault") + ", " + count(m.Ops, "operation")
+		plan := printable.Count(m.Faults, "fault") + ", " + printable.Count(m.Ops, "operation")
 		fmt.Fprintf(&b, "| %s | %s | %s | %d in %d | %s |\n", p.ID, name, p.Rule, m.Broke, m.Seeds, plan)
 	}
 	isPage(t, page, b.String())
@@ -94,11 +95,4 @@ func isPage(t *testing.T, page, want string) {
 	got, err := os.ReadFile(page)
 	require.NoError(t, err)
 	require.Equal(t, want, string(got), "after an intended change: go test ./scenarios/catalogue -run Page -rewrite")
-}
-
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprint(n, " ", what, "s")
 }

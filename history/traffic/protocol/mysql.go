@@ -3,6 +3,8 @@ package protocol
 import (
 	"cmp"
 	"fmt"
+
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // Capabilities. MariaDB has further ones in the upper half.
@@ -236,7 +238,7 @@ func (x *exchange) myStatus(p *cursor) int {
 	}
 	x.reply = joined(x.reply, "OK")
 	if affected := myInteger(p); x.Effect == Writes {
-		x.reply += ", " + count(affected, "row") + " affected"
+		x.reply += ", " + printable.Count(affected, "row") + " affected"
 	}
 	myInteger(p) // the last id inserted
 	return x.mySuccess(p)

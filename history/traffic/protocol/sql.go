@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 var sqlPlaceholder = regexp.MustCompile(sqlOpaque + `|\$\d+|\?`)
@@ -109,7 +111,7 @@ func (r *rows) String() string {
 	case r.count == 0:
 		return "no rows"
 	case more > 0:
-		return fmt.Sprintf("%s and %s", text, count(more, "more row"))
+		return fmt.Sprintf("%s and %s", text, printable.Count(more, "more row"))
 	}
 	return text
 }

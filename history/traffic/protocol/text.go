@@ -2,10 +2,11 @@ package protocol
 
 import (
 	"bytes"
-	"fmt"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // How much is shown, in bytes.
@@ -46,14 +47,7 @@ func value(b []byte) string {
 	if isText(b) {
 		return shorten(string(b), maxValue)
 	}
-	return "(" + count(len(b), "byte") + ")"
-}
-
-func count(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprint(n, " ", noun)
+	return "(" + printable.Count(len(b), "byte") + ")"
 }
 
 // isTLS reports whether the bytes begin with a record of a TLS handshake, or of encrypted data.
@@ -67,9 +61,9 @@ func describe(data []byte, length int, encrypted bool) (text string, binary []by
 	const shortest, searched = 4, 4096
 	switch {
 	case len(data) == 0:
-		return count(length, "byte") + " (not kept)", nil
+		return printable.Count(length, "byte") + " (not kept)", nil
 	case encrypted:
-		return count(len(data), "byte") + " of TLS", nil
+		return printable.Count(len(data), "byte") + " of TLS", nil
 	case isText(data):
 		return `"` + line(string(data)) + `"`, nil
 	}
@@ -79,7 +73,7 @@ func describe(data []byte, length int, encrypted bool) (text string, binary []by
 			words = append(words, `"`+string(word)+`"`)
 		}
 	}
-	text = count(len(data), "undecoded byte")
+	text = printable.Count(len(data), "undecoded byte")
 	if len(words) > 0 {
 		text += " with " + strings.Join(words, " ")
 	}
