@@ -245,25 +245,25 @@ type Log struct {
 type Unstored struct {
 	// HoldRules lets a process hold several locks, and applies the same rules to locks and leadership. These can make a run
 	// longer too, so it is off for plans that were drawn without it.
-	HoldRules bool
+	HoldRules bool `json:"-"`
 	// BroadWaits lets unrelated locks, nodes and kills end the wait for a stall, and awaits no leaked permit. It changes how long
 	// the runs of older plans last, and not how any history is checked.
-	BroadWaits bool
+	BroadWaits bool `json:"-"`
 	// FewerStarts leaves out the start of an attempt that follows a success, as the histories of older plans do.
-	FewerStarts bool
+	FewerStarts bool `json:"-"`
 	// Warnings are those that are known before the run. It adds them to End.Warnings.
-	Warnings []Warning
+	Warnings []Warning `json:"-"`
 	// RepeatedErrors are those that the recorders of processes have noticed. The run adds them to its End.
-	RepeatedErrors []*recorded.RepeatedError
+	RepeatedErrors []*recorded.RepeatedError `json:"-"`
 	// WholeData keeps Guest.Whole, which only properties of the tree read.
-	WholeData bool
+	WholeData bool `json:"-"`
 	// LookedAt has the real paths of the files whose times real processes saw. Make opens no source that is up to date.
-	LookedAt []string
+	LookedAt []string `json:"-"`
 	// DeclaringServer names a server whose views, registrations or leadership were not recorded, if there is one.
-	DeclaringServer string
+	DeclaringServer string `json:"-"`
 	// FailedLogs has the text of each TestFailed fact of a Go client that is a real process, and RaceLog their data races.
-	FailedLogs []string
-	RaceLog    string
+	FailedLogs []string `json:"-"`
+	RaceLog    string   `json:"-"`
 }
 
 // Handle finds an operation that has been called and may yet return.
