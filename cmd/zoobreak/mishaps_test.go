@@ -181,6 +181,6 @@ func TestAClientsCommandThatNeverSucceedsGetsAWarning(t *testing.T) {
 		{system("-h db1 decrby a 10"), 0, ""},
 		{system("-h db1 decr a 10"), 0, `"redis-cli -e -h db1 decr a 10" never succeeds`},
 		{system("-h bd1 decrby a 10"), 0, "never succeeds"},
-		{system("-h db1 auth $PATH") + "\n  env: [PATH]", 0, `"redis-cli ..." never succeeds`},
+		{system("-h db1 auth $PATH") + "\n  env: [PATH]", 0, `******" never succeeds`},
 	})
 }

@@ -48,7 +48,7 @@ func TestPatternsThatAcceptAWarning(t *testing.T) {
 var spelledKind = regexp.MustCompile(`(?:WarningKind(?: = |\()|\bw\.Kind[\w., ]* [!=]?= |\bWarning\{+\s*Kind:\s+|\b[wW]arn(?:ing|Now)?\((?:t, |os\.Stderr, |c\.ErrOrStderr\(\), )?)"([a-z-]+)"`)
 
 func TestKindsAreDeclaredOnlyWithTheTable(t *testing.T) {
-	declaring := []string{"kinds.go", "../warning.go"} // the second has released names
+	declaring := []string{"../../history/warnings/kinds.go", "../../history/warning.go"} // the manual shows names of the second
 	declared := 0
 	require.NoError(t, filepath.WalkDir("../..", func(file string, _ os.DirEntry, err error) error {
 		if err != nil || filepath.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") {

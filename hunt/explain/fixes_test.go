@@ -73,7 +73,7 @@ type declarations map[string]*declaration
 
 // declared parses a package. It leaves comments out of the code, since the explanation beside a diff replaces them.
 func declared(t *testing.T, dir string) declarations {
-	files, err := filepath.Glob(filepath.Join("..", dir, "*.go"))
+	files, err := filepath.Glob(filepath.Join("../..", dir, "*.go"))
 	require.NoError(t, err)
 	all, fset := declarations{}, token.NewFileSet()
 	for _, name := range files {

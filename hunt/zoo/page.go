@@ -52,7 +52,7 @@ const elsewhere = `
 
 // eachBugElsewhere stands in the manual for the rows of WritePage, which the stored results and a command already have.
 const eachBugElsewhere = `[The stored results](../../testdata/zoo.jsonl) have the runs, the CPU time and the rule for each bug.
-[The record](../../scenarios/zoo/record.txt) has the stars.
+[The record](../../hunt/zoo/record.txt) has the stars.
 `
 
 // WritePage writes the results of every bug.
