@@ -62,26 +62,26 @@ type Options struct {
 	ReviveKilled bool
 	// EraseData makes this a control run too. It ends by erasing the servers, and warns if a ready workload does not notice.
 	EraseData bool
+	// Variation makes this a control run for a question of an earlier one.
+	Variation Variation
+	// Questions, if set, gets what the run leaves open, before Judged is called. The caller then makes the control runs.
+	Questions *Questions
 }
 
 // Run runs a plan and judges what it saw. Clean reports whether this process may run
 // another: guests that cannot be wound down stay in it.
+//
+// It makes one run. Only if that leaves Questions about real processes, and the caller does not take them, does it answer them itself.
 func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
+	if o.Questions == nil {
+		return runAndAnswer(s, p, o)
+	}
 	if s.HasInProcessGuests() { // a pool isolates their runs if one affects the next, so only state within a run is a mistake
 		s.properties().Forget()
 	}
-	p = s.withSessionLimits(p)
-	if kind := s.forPlan(p).systemKind(); kind.commands && !kind.guests.HasInProcess() {
-		return runAndCompareTasks(s, p, o)
-	}
-	return runOnce(s, p, o)
-}
-
-func runOnce(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
-	if v := s.forPlan(p).newView(p); v != nil {
-		return runWithEitherTimes(s, p, o, v)
-	}
-	return run(s.forPlan(p), p, o, s.prepareArchives(p), nil)
+	p = o.Variation.apply(s.withSessionLimits(p))
+	v := s.forPlan(p).newView(p)
+	return run(s.forPlan(p), p, o, s.prepareArchives(p), v)
 }
 
 func run(s *Scenario, p *Plan, o Options, archives deployment.Archives, v *view.View) (out *outcome.Outcome, clean bool) {
@@ -93,7 +93,16 @@ func run(s *Scenario, p *Plan, o Options, archives deployment.Archives, v *view.
 	options.KeepRunning = o.KeepRunning
 	options.Judged = func(out *outcome.Outcome) {
 		s.closeLedger(out) // the runner adds the warnings that depend on the verdict
-		o.judged(out)
+		o.Questions.Cache = suspectCache(v, p, o, out)
+		if len(out.Findings()) > 0 || o.EraseData {
+			o.Questions.Logged = nil
+		}
+		if o.Variation.Checkout != nil && out.Plan != nil {
+			out.Plan = withUsedPath(p, v).JSON()
+		}
+		if o.Judged != nil {
+			o.Judged(out)
+		}
 	}
 	if o.CrossCheck > 0 && s.repeats(p) {
 		options.Repeat = func() string {
@@ -126,6 +135,9 @@ func (set *CheckerSet) judge(log *history.Log, out *outcome.Outcome, o Options) 
 	notify(o.Checked)
 	if log.End.Complete() && o.CrossCheck > 0 {
 		set.CrossCheck(log, out, o.CrossCheck)
+	}
+	if log.End.Complete() && o.Questions != nil {
+		*o.Questions = s.questionsOf(p, log, o.Variation)
 	}
 	if log.End.Complete() && o.Second != nil {
 		o.Second(s, p, log, out)

@@ -3,9 +3,9 @@ package scenarios
 import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
-	"github.com/zoobreak/zoobreak/sim/host/trap"
 	"github.com/zoobreak/zoobreak/sim/host/view"
 )
 
@@ -25,70 +25,66 @@ func cacheWarning(cache, detail string) history.Warning {
 	}
 }
 
-// runWithEitherTimes is Run for real processes. A build needs the user's files to be older than the simulated clock, and a cache
-// that has noted a real time needs their real times. So a run that has read such a cache passes only if it also does with those.
-func runWithEitherTimes(s *Scenario, p *Plan, o Options, v *view.View) (out *outcome.Outcome, clean bool) {
-	repeat, first := false, o
-	first.Judged = func(out *outcome.Outcome) {
-		cache, isWhole := v.OutdatedCache(), o.Until == 0 && o.Look == nil && !o.EraseData
-		repeat = cache != "" && isWhole && len(out.Findings()) == 0
-		if cache != "" && len(out.Findings()) > 0 {
-			out.Warn(cacheWarning(cache, ""))
-		}
-		if !repeat {
-			o.judged(out)
-		}
-	}
-	if out, clean = run(s.forPlan(p), p, first, s.prepareArchives(p), v); !repeat {
-		return out, clean
-	}
-	if clean {
-		out, clean = runLater(s, p, o, v, out)
-	}
-	o.judged(out)
-	return out, clean
+// A build needs the user's files to be older than the simulated clock, and a cache that has noted a real time needs their real
+// times. So a run that has read such a cache passes only if it also does with those.
+
+// SuspectCache is such a cache.
+type SuspectCache struct {
+	File string `json:"file"`
+	// RealTimes shows the files with their real times. No file may be from the future, so its date is later too.
+	// LaterDate has only that date.
+	RealTimes *recorded.Checkout `json:"real_times"`
+	LaterDate *recorded.Checkout `json:"later_date"`
 }
 
-// runLater repeats a run that has passed, with real times. No file may be from the future, so its date is later too. A failure
-// stands only if those times cause it, and not the date, which the user has not chosen.
-func runLater(s *Scenario, p *Plan, o Options, seen *view.View, passed *outcome.Outcome) (out *outcome.Outcome, clean bool) {
-	o.Judged, o.Debugging = nil, trap.Debugging{}
-	with := func(realTimes bool) (*outcome.Outcome, bool) {
-		later := *p
-		later.Checkout = seen.Later(p.startDate(), realTimes)
-		archives := s.prepareArchives(&later)
-		v := s.forPlan(&later).newView(&later)
-		out, clean := run(s.forPlan(&later), &later, o, archives, v)
-		if out.Plan != nil { // the run had all of PATH, and its plan may be committed as the original of a finding
-			later.Checkout.Path = v.Checkout().Path
-			out.Plan = later.JSON()
-		}
-		return out, clean
+// suspectCache returns the cache that puts the pass of a whole run in doubt, or nil. A run that fails gets a warning instead.
+func suspectCache(v *view.View, p *Plan, o Options, out *outcome.Outcome) *SuspectCache {
+	file := v.OutdatedCache()
+	isWhole := o.Until == 0 && o.Look == nil && o.Debugging.StopAt == 0 && !o.EraseData
+	switch {
+	case file == "" || o.Variation.Checkout != nil:
+	case len(out.Findings()) > 0:
+		out.Warn(cacheWarning(file, ""))
+	case isWhole:
+		return &SuspectCache{File: file, RealTimes: v.Later(p.startDate(), true), LaterDate: v.Later(p.startDate(), false)}
 	}
-	return recheckPass(passed, seen.OutdatedCache(), with)
+	return nil
 }
 
-// recheckPass returns the run that counts. A pass that the repeat neither confirms nor refutes stands, with a warning.
-func recheckPass(passed *outcome.Outcome, cache string, with func(realTimes bool) (*outcome.Outcome, bool)) (out *outcome.Outcome, clean bool) {
-	if out, clean = with(true); len(out.Findings()) == 0 {
-		if passed.Verdict == outcome.Pass && (out.Verdict != outcome.Pass || out.Setup != nil) {
-			passed.Warn(cacheWarning(cache, "; a repeat with real times was inconclusive"))
-		}
-		return passed, clean
-	}
-	if !clean {
-		return out, false
-	}
-	control, clean := with(false)
-	if len(control.Findings()) > 0 { // even with another signature, the date may cause both failures
-		passed.Warn(cacheWarning(cache, "; a repeat with real times violates "+out.Findings()[0].Rule+", but its later date alone also causes a failure"))
-		return passed, clean
-	}
-	return out, clean
+// withUsedPath returns the plan of a run with a varied checkout. That has all of PATH, and the plan may be committed as the
+// original of a finding.
+func withUsedPath(p *Plan, v *view.View) *Plan {
+	plan, checkout := *p, *p.Checkout
+	plan.Checkout, checkout.Path = &checkout, v.Checkout().Path
+	return &plan
 }
 
-func (o Options) judged(out *outcome.Outcome) {
-	if o.Judged != nil {
-		o.Judged(out)
+// ControlCache repeats a pass with real times. A failure stands only if those cause it, and not the later date, which the user
+// has not chosen. A pass that the repeat neither confirms nor refutes stands, with a warning.
+func ControlCache(first RunResult, rerun Rerun) (RunResult, error) {
+	cache, passed := first.Questions.Cache, first.Outcome
+	if cache == nil {
+		return first, nil
 	}
+	v := first.Variation
+	v.Checkout = cache.RealTimes
+	repeat, err := rerun(v)
+	if err != nil {
+		return first, err
+	}
+	findings := repeat.Outcome.Findings()
+	if len(findings) == 0 {
+		if passed.Verdict == outcome.Pass && (repeat.Outcome.Verdict != outcome.Pass || repeat.Outcome.Setup != nil) {
+			passed.Warn(cacheWarning(cache.File, "; a repeat with real times was inconclusive"))
+		}
+		return first, nil
+	}
+	v.Checkout = cache.LaterDate
+	control, err := rerun(v)
+	if err != nil || len(control.Outcome.Findings()) == 0 {
+		return repeat, err
+	}
+	// Even with another signature, the date may cause both failures.
+	passed.Warn(cacheWarning(cache.File, "; a repeat with real times violates "+findings[0].Rule+", but its later date alone also causes a failure"))
+	return first, nil
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 func TestAPassThatItsRepeatDoesNotConfirmGetsAWarning(t *testing.T) {
@@ -22,12 +23,15 @@ func TestAPassThatItsRepeatDoesNotConfirmGetsAWarning(t *testing.T) {
 		"the control fails": {fail, fail, outcome.Pass, 1},
 	} {
 		first := pass
-		out, _ := recheckPass(&first, "cache", func(realTimes bool) (*outcome.Outcome, bool) {
-			if realTimes {
-				return &c.repeat, true
+		cache := &SuspectCache{File: "cache", RealTimes: &recorded.Checkout{}, LaterDate: &recorded.Checkout{ShiftDays: 1}}
+		counts, err := ControlCache(RunResult{Outcome: &first, Questions: Questions{Cache: cache}}, func(v Variation) (RunResult, error) {
+			if v.Checkout == cache.RealTimes {
+				return RunResult{Outcome: &c.repeat}, nil
 			}
-			return &c.control, true
+			return RunResult{Outcome: &c.control}, nil
 		})
+		assert.NoError(t, err, name)
+		out := counts.Outcome
 		assert.Equal(t, c.verdict, out.Verdict, name)
 		assert.Len(t, out.Warnings, c.warnings, name)
 	}

@@ -51,8 +51,15 @@ type Event struct {
 // ReadClues returns the clues of a run of the planned faults. It returns nil if the run has no finding, or no count of its faults.
 // Without a log, it knows only which faults fired.
 func ReadClues(planned []fault.Clause, log *history.Log, out *outcome.Outcome) *Clues {
-	findings := out.Findings()
-	if len(findings) == 0 || len(out.Faults) < len(planned) {
+	if len(out.Findings()) == 0 {
+		return nil
+	}
+	return ReadCluesOfAnyRun(planned, log, out)
+}
+
+// ReadCluesOfAnyRun is ReadClues for a run that may get its finding later.
+func ReadCluesOfAnyRun(planned []fault.Clause, log *history.Log, out *outcome.Outcome) *Clues {
+	if len(out.Faults) < len(planned) {
 		return nil
 	}
 	r := reader{log: cmp.Or(log, &history.Log{}), origin: clock.Instant(out.Start.ReadyNS)}
@@ -66,7 +73,7 @@ func ReadClues(planned []fault.Clause, log *history.Log, out *outcome.Outcome) *
 	}
 	run.Delays = r.delays(planned)
 	slices.SortStableFunc(run.Faults, func(a, b Fault) int { return cmp.Compare(a.Begin, b.Begin) })
-	for _, f := range findings {
+	for _, f := range out.Findings() {
 		if _, known := run.Evidence[f.Signature]; !known {
 			run.Evidence[f.Signature] = r.events(append([]uint64{f.Cause}, f.Evidence...))
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/coverage"
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
 	"github.com/zoobreak/zoobreak/hunt/shrink"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
@@ -21,6 +22,10 @@ import (
 type Result struct {
 	Answer
 	Planning `json:"planning,omitzero"`
+	// Questions are what the run leaves to control runs.
+	Questions scenarios.Questions `json:"questions,omitzero"`
+	// Variation is that of the run, if a control run counts in place of the first.
+	Variation scenarios.Variation `json:"-"`
 	// KilledGuests says that a failing run has ended an incarnation of a Go function.
 	KilledGuests bool `json:"killed_guests,omitempty"`
 	// Snapshot and Startups depend on what the worker has run before. The latter are those of which it has snapshots now.
@@ -30,6 +35,18 @@ type Result struct {
 	// Sent says that a worker was given the request, Reused that it had run something before, and Lost that it ended without
 	// an answer. Unstarted adds that it has exited by itself before any worker had answered.
 	Sent, Reused, Lost, Unstarted bool `json:"-"`
+}
+
+// DropIfPassed drops what a trial keeps only of a failure, if the run has none.
+func (x *Result) DropIfPassed(keep Evidence) {
+	out := x.Outcome
+	if len(out.Findings()) > 0 {
+		return
+	}
+	x.Clues = nil
+	if keep.Has(HistoryOfFailure) && !keep.Has(History) && len(out.Doubts) == 0 {
+		out.Plan, out.History = nil, nil
+	}
 }
 
 // Planning is what the planner and shrinking learn from a trial.

@@ -41,6 +41,7 @@ var (
 	FinalAudit = Purpose{Name: "final-audit", Process: NewProcess, Follow: Controls}
 	Defect     = Purpose{Name: "defect", Process: NewProcess, Follow: Controls, Late: finishes}
 	Control    = Purpose{Name: "control", Process: NewProcess, Follow: Nothing, Late: finishes}
+	Rerun      = Purpose{Name: "control", Follow: Nothing, Late: finishes} // answers one of scenarios.Questions
 	Habits     = Purpose{Name: "habits", Process: CleanProcess, Reuse: Always, Follow: Nothing, Late: finishes}
 	Probe      = Purpose{Name: "probe", Process: NewProcess, Follow: Nothing, Late: finishes}
 

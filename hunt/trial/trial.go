@@ -20,6 +20,8 @@ type Trial struct {
 	Source
 	Keep Evidence `json:"keep,omitempty"`
 	Mode Mode     `json:"mode,omitempty"`
+	// Variation is set in a trial with the purpose Rerun.
+	Variation scenarios.Variation `json:"variation,omitzero"`
 
 	// Fresh asks for a new process and no snapshot, even if the purpose does not.
 	Fresh bool `json:"fresh,omitempty"`

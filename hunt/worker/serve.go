@@ -152,7 +152,7 @@ func serveOne(q request, answers *json.Encoder, find func(string) (*scenarios.Sc
 		answers.Encode(answer{Slow: true})
 	}
 	if q.Mode == trial.SecondRun {
-		scenarios.Run(s, plan, scenarios.Options{})
+		scenarios.Run(s, plan, scenarios.Options{Questions: new(scenarios.Questions)}) // nobody needs its verdict
 	}
 	r := &servedRun{request: q, scenario: s, plan: plan, answers: answers, monitor: monitor, kept: kept}
 	return r.run()

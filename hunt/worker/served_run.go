@@ -28,12 +28,13 @@ type servedRun struct {
 	monitor  Monitor
 	kept     *workerState
 
-	observed patterns.Observation
-	evidence *history.Log // nil unless the run is complete
-	cost     trial.Cost
-	judging  stopwatch
-	asked    map[string]bool
-	between  codecov.Hits
+	observed  patterns.Observation
+	questions scenarios.Questions
+	evidence  *history.Log // nil unless the run is complete
+	cost      trial.Cost
+	judging   stopwatch
+	asked     map[string]bool
+	between   codecov.Hits
 }
 
 // run answers as soon as the run is judged, which is before its guests are wound down. It reports whether they all ended.
@@ -71,6 +72,8 @@ func (r *servedRun) options() scenarios.Options {
 		KnownLoops:   q.Loops,
 		ReviveKilled: q.Mode == trial.ReviveKilled,
 		EraseData:    q.Mode == trial.EraseData,
+		Variation:    q.Variation,
+		Questions:    &r.questions,
 		Ended:        func() { r.judging.lap() },
 		Checked:      func() { r.cost.Checks = r.judging.lap() },
 		Second:       r.keepEvidence,
@@ -107,12 +110,14 @@ func (r *servedRun) answer(out *outcome.Outcome) answer {
 	out.Settings = r.scenario.StoredSettings()
 	a := answer{Inputs: r.kept.inputs.addInputs(r.evidence)}
 	a.Answer = trial.Answer{Outcome: out, Hardest: card.Hardest(r.evidence, out), Asked: slices.Sorted(maps.Keys(r.asked))}
+	a.Questions = r.questions
 	a.Snapshot, a.Startups = r.kept.snapshots.TakeUse(), r.kept.snapshots.Startups()
 	if r.evidence != nil {
 		r.addEvidence(&a)
 	}
-	if (q.Keep.Has(trial.Sample) || q.Keep.Has(trial.Clues)) && r.scenario.HasGuests() {
-		a.Clues = shrink.ReadClues(r.plan.Faults, cmp.Or(r.evidence, out.History), out)
+	mayFail := len(out.Findings()) > 0 || len(r.questions.Logged) > 0 // a control run can turn a logged error into a finding
+	if mayFail && (q.Keep.Has(trial.Sample) || q.Keep.Has(trial.Clues)) && r.scenario.HasGuests() {
+		a.Clues = shrink.ReadCluesOfAnyRun(r.plan.Faults, cmp.Or(r.evidence, out.History), out)
 	}
 	if a.Clues != nil {
 		a.Clues.Mishaps = r.observed.Mishaps
@@ -124,8 +129,8 @@ func (r *servedRun) answer(out *outcome.Outcome) answer {
 	if q.Keep.Has(trial.Code) {
 		a.Code, a.Between = r.kept.counters.Take(), r.between
 	}
-	if q.Keep.Has(trial.HistoryOfFailure) && !q.Keep.Has(trial.History) && len(out.Findings())+len(out.Doubts) == 0 {
-		out.Plan, out.History = nil, nil
+	if !mayFail {
+		a.DropIfPassed(q.Keep)
 	}
 	if q.Keep.Has(trial.Observation) || q.Keep.Has(trial.FullObservation) {
 		a.Observed = r.observed

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"github.com/zoobreak/zoobreak/hunt/trial"
+	"github.com/zoobreak/zoobreak/scenarios"
 )
 
 // made is a trial with its result so far.
@@ -24,6 +25,9 @@ var followUps []followUp
 func init() { // they call Run, which reads the list
 	followUps = []followUp{
 		{trial.Nothing, probeWorkers},
+		{trial.Nothing, answering(scenarios.ControlTasks)},
+		{trial.Nothing, answering(scenarios.ControlCache)},
+		{trial.Nothing, controlLogged},
 		{trial.Controls, controlLimits},
 		{trial.Controls, controlPanics},
 		{trial.Controls, controlStops},
