@@ -42,11 +42,10 @@ type answer struct {
 func mismatch(ofCommand, ofWorker int) string {
 	switch {
 	case ofWorker < ofCommand:
-		return "the test or program that runs the plans is built with an older zoobreak than this command; " +
-			"upgrade it, in its module: go get " + self.Module + "@latest"
+		return "the test or program that runs the plans is built with an older zoobreak than this command: " +
+			"upgrade the module " + self.Module + " in its go.mod"
 	case ofWorker > ofCommand:
-		return "the test or program that runs the plans is built with a newer zoobreak than this command; " +
-			"upgrade the command: go install " + self.Module + "/cmd/zoobreak@latest"
+		return "the test or program that runs the plans is built with a newer zoobreak than this command: upgrade the command"
 	}
 	return ""
 }

@@ -12,8 +12,8 @@ import (
 
 func TestAWorkerRefusesACommandOfAnotherVersion(t *testing.T) {
 	for request, upgrade := range map[string]string{
-		`{"scenario":"servers","seed":3}`:               "upgrade the command: go install ",
-		`{"scenario":{"name":"servers"},"protocol":99}`: "upgrade it, in its module: go get ",
+		`{"scenario":"servers","seed":3}`:               "upgrade the command",
+		`{"scenario":{"name":"servers"},"protocol":99}`: "upgrade the module ",
 	} {
 		all := lines(t, request, request)
 		require.Len(t, all, 1, "it runs nothing")
@@ -26,7 +26,7 @@ func TestAPoolRefusesAWorkerOfAnotherVersion(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the workers are shell scripts")
 	}
-	const older, newer = "upgrade it, in its module: go get ", "upgrade the command: go install "
+	const older, newer = "upgrade the module ", "upgrade the command"
 	for script, upgrade := range map[string]string{
 		`echo '{"outcome":{"verdict":"pass"}}' >&4`:                           older,
 		`echo '{"slow":true}' >&4; exec sleep 600`:                            older,
