@@ -1,10 +1,12 @@
 package hunt
 
 import (
+	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"github.com/zoobreak/zoobreak/reports"
 )
 
 // A plan whose checksum differs counts as edited, and gets no timing variants. So a new field of Plan must
@@ -19,5 +21,21 @@ func TestPlansOfEarlierEnginesDoNotCountAsEdited(t *testing.T) {
 		r, err := LoadRepro(file)
 		require.NoError(t, err)
 		require.False(t, Edited(r.Plan, r.record().PlanSum), file)
+	}
+}
+
+// The order of Record's fields, and of those that it embeds, is that of finding.json.
+func TestAStoredRecordIsWrittenAgainByteForByte(t *testing.T) {
+	files, err := filepath.Glob("../internal/repo/compat/testdata/samples/d2205fc6/findings/*/" + FindingFile)
+	require.NoError(t, err)
+	if len(files) == 0 {
+		t.Skip("the samples are not part of a downloaded module")
+	}
+	for _, file := range files {
+		stored, err := os.ReadFile(file)
+		require.NoError(t, err)
+		var r reports.Record
+		require.NoError(t, readJSON(file, &r))
+		require.Equal(t, string(stored), string(Encode(r)), file)
 	}
 }
