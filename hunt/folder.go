@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/card"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -57,16 +58,11 @@ func PlansIn(folder string) (all []string, err error) {
 		name, path := e.Name(), filepath.Join(folder, e.Name())
 		switch {
 		case strings.HasPrefix(name, ".") || slices.Contains([]string{AcceptedFile, reports.CampaignFile, reports.ProgressFile}, name):
-		case strings.EqualFold(filepath.Ext(name), ".json") || PlanPath(path) != path && exists(PlanPath(path)):
+		case strings.EqualFold(filepath.Ext(name), ".json") || PlanPath(path) != path && ownfiles.Exists(PlanPath(path)):
 			all = append(all, path)
 		}
 	}
 	return all, err
-}
-
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
 }
 
 // Classified is what has become of a saved plan. Its run is the one that fails, if any does.

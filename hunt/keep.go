@@ -36,7 +36,7 @@ func (r *Repro) Measure(ctx context.Context, pool *worker.Pool, o neighbors.Opti
 // same signature may be the regression test of another bug. If the plan is there already, it writes nothing.
 func (r *Repro) Keep(name string) (file string, isNew bool, err error) {
 	file = name
-	for n := 2; exists(file); n++ {
+	for n := 2; ownfiles.Exists(file); n++ {
 		old, err := LoadRepro(file)
 		if err == nil && old.Signature == r.Signature && bytes.Equal(old.Plan.Compact(), r.Plan.Compact()) {
 			return file, false, nil

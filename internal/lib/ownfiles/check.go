@@ -55,3 +55,9 @@ func isResultDir(dir string) bool {
 	entries, err := os.ReadDir(dir)
 	return err == nil && !slices.ContainsFunc(entries, func(e os.DirEntry) bool { return !isMarkOrTemporary(e.Name()) })
 }
+
+// Exists reports whether a path leads to a file or directory. A dangling link does not.
+func Exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}

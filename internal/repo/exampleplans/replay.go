@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 )
 
 // replayer runs the plans of a clone as on a new machine: with an empty HOME, and so with no cache.
@@ -20,11 +21,6 @@ type replayer struct {
 	built            map[string]bool // by example.dir
 }
 
-func exists(name string) bool {
-	_, err := os.Stat(name)
-	return err == nil
-}
-
 // missing returns what an example needs, and this machine lacks.
 func (r replayer) missing(e example) (all []string) {
 	for _, name := range strings.Fields(e.debian) {
@@ -33,13 +29,13 @@ func (r replayer) missing(e example) (all []string) {
 			all = append(all, "Debian's "+name)
 		}
 	}
-	if e.npm && !exists(filepath.Join("examples", e.dir, "node_modules")) {
+	if e.npm && !ownfiles.Exists(filepath.Join("examples", e.dir, "node_modules")) {
 		all = append(all, "npm install in examples/"+e.dir)
 	}
 	if e.maven != "" && !r.withMaven {
 		all = append(all, "make example-plans ALL=1")
 	}
-	if folder := filepath.Join(r.releases, e.release); e.release != "" && !exists(folder) {
+	if folder := filepath.Join(r.releases, e.release); e.release != "" && !ownfiles.Exists(folder) {
 		all = append(all, folder)
 	}
 	return all
@@ -60,7 +56,7 @@ func (r replayer) command(e example, name string, args ...string) *exec.Cmd {
 
 // prepare adds to the clone what is not committed.
 func (r replayer) prepare(e example) error {
-	if modules := filepath.Join(r.examples, e.dir, "node_modules"); e.npm && !exists(modules) {
+	if modules := filepath.Join(r.examples, e.dir, "node_modules"); e.npm && !ownfiles.Exists(modules) {
 		if err := os.CopyFS(modules, os.DirFS(filepath.Join("examples", e.dir, "node_modules"))); err != nil {
 			return err
 		}

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
@@ -61,7 +62,7 @@ func (p *Program) locateInContainer() error {
 		return fmt.Errorf("the image %s has no shell; write the command as a list of arguments", c.Image.Name)
 	case !strings.Contains(name, "/"):
 		return fmt.Errorf("%s is not in the PATH of the image %s", name, c.Image.Name)
-	case exists(p.resolve(name)):
+	case ownfiles.Exists(p.resolve(name)):
 		return fmt.Errorf("%s is not executable; use chmod +x on it", name)
 	}
 	return fmt.Errorf("%s is neither in the image %s nor in a bind mount", name, c.Image.Name)

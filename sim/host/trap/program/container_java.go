@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/sim/host/abi"
 )
 
@@ -48,7 +49,7 @@ func (a *ImageArchive) subjectFile() string { return a.file + ".subject" }
 
 // subject returns what an archive of a JVM in a container is valid for, or "" if it can have none.
 func (p *Program) subject() string {
-	if !exists(p.resolve(path.Join(p.Path, "../../lib/server/libjvm.so"))) || slices.ContainsFunc(p.Args, excludesArchive.MatchString) {
+	if !ownfiles.Exists(p.resolve(path.Join(p.Path, "../../lib/server/libjvm.so"))) || slices.ContainsFunc(p.Args, excludesArchive.MatchString) {
 		return ""
 	}
 	return p.Path + "\n" + p.jarsOfImage()

@@ -1,8 +1,9 @@
 package program
 
 import (
-	"os"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 )
 
 // Flaw names a mistake in the program's script for which the errors of Linux and the shell are misleading. It returns ""
@@ -24,14 +25,9 @@ func (p *Program) Flaw() string {
 		case i > 0:
 		case !hasShebang || len(words) == 0:
 			return file + " does not begin with #!; add that line, or put its interpreter before it"
-		case !exists(p.resolve(words[0])):
+		case !ownfiles.Exists(p.resolve(words[0])):
 			return "the first line of " + file + " names " + words[0] + ", which does not exist"
 		}
 	}
 	return ""
-}
-
-func exists(file string) bool {
-	_, err := os.Stat(file)
-	return err == nil
 }

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/sim/host/abi"
 )
 
@@ -77,10 +78,10 @@ var releaseLine = regexp.MustCompile(`(?m)^JAVA_VERSION="?(?:1\.)?(\d+)`)
 // file release, but each keeps its library in a place that changed with Java 9.
 func (j *JVM) version() int {
 	const inJava8 = "lib/" + abi.JavaArch + "/server/libjvm.so"
-	if exists(j.inHome(inJava8)) || exists(j.inHome("jre/"+inJava8)) {
+	if ownfiles.Exists(j.inHome(inJava8)) || ownfiles.Exists(j.inHome("jre/"+inJava8)) {
 		return 8
 	}
-	if !exists(j.inHome("lib/server/libjvm.so")) {
+	if !ownfiles.Exists(j.inHome("lib/server/libjvm.so")) {
 		return 0
 	}
 	release, _ := os.ReadFile(j.inHome("release"))

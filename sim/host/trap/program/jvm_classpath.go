@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 )
 
 // An archive holds the classes of jars, and the JVM takes a class from it without a search of the class path. So it refuses an
@@ -139,12 +141,12 @@ func sharesClass(dir, jar string) bool {
 	var has func(folder string) bool
 	has = func(folder string) bool {
 		if _, known := present[folder]; !known {
-			present[folder] = has(path.Dir(folder)) && exists(path.Join(dir, folder))
+			present[folder] = has(path.Dir(folder)) && ownfiles.Exists(path.Join(dir, folder))
 		}
 		return present[folder]
 	}
 	for folder, classes := range classesOf(jar) {
-		inDir := func(class string) bool { return exists(path.Join(dir, folder, class)) }
+		inDir := func(class string) bool { return ownfiles.Exists(path.Join(dir, folder, class)) }
 		if has(folder) && slices.ContainsFunc(classes, inDir) {
 			return true
 		}

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 )
 
 // ClassDirectories returns the real directories of the class path that have classes, also those that a jar's manifest names.
@@ -26,7 +28,7 @@ func (j *JVM) realClassPath() (entries []string) {
 
 // HasClass reports whether a real directory has a class such as org.example.Gate.
 func HasClass(dir, class string) bool {
-	return exists(filepath.Join(dir, strings.ReplaceAll(class, ".", "/")+".class"))
+	return ownfiles.Exists(filepath.Join(dir, strings.ReplaceAll(class, ".", "/")+".class"))
 }
 
 // hasClasses is false for a jar, and for a directory of settings. It searches only the beginning of a large one.

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/lib/filelock"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/sim/host/view"
 )
 
@@ -88,7 +89,7 @@ func (a *Archives) dump(jvm indexedJVM, found archive, classes []byte, run Dumpe
 	p := &Program{Path: v.Real(jvm.Java), Dir: a.program.Dir, WorkDir: jvm.WorkDir, View: v, Unlisted: found.directories, IsDump: true}
 	p.Inputs = []File{{Name: list, Content: string(classes)}}
 	for _, dir := range found.directories {
-		if !exists(v.Real(dir)) { // the run has made it
+		if !ownfiles.Exists(v.Real(dir)) { // the run has made it
 			p.Inputs = append(p.Inputs, File{Name: path.Join(dir, ".keep")})
 		}
 	}
