@@ -184,6 +184,14 @@ func (r *Result) Find(ruleID, shape string, class outcome.Class, evidence []uint
 	first.Repeats = append(repeats, outcome.Finding{Class: found.Class, Message: found.Message, Evidence: found.Evidence, Defect: found.Defect})
 }
 
+// Formerly gives the shape that an earlier release had for the finding that Find has just reported. A signature keeps its first.
+func (r *Result) Formerly(shape string) {
+	f := &r.check.Findings[r.latest]
+	if former := f.Rule + ": " + shape; f.Formerly == "" && former != f.Signature {
+		f.Formerly = former
+	}
+}
+
 // Headline names the anomaly that Find has just reported, in a few words. A signature keeps its first headline.
 func (r *Result) Headline(text string) {
 	if r.latest < len(r.check.Findings) && r.check.Findings[r.latest].Headline == "" {

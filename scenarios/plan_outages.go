@@ -47,9 +47,6 @@ func (set *CheckerSet) isHarsh(span history.FaultSpan) (long, late bool) {
 		harsh := longest.For > required
 		return harsh && p.Faults[i].For == longest.For, harsh && f.At > longest.At
 	}
-	if p.rules().OnlyLongCutsExcuse {
-		return false, false
-	}
 	usual := longestUsualOutage
 	if p.Faults[i].Scaled && !p.GuestServers {
 		usual = longestScaledOutage

@@ -111,23 +111,15 @@ func (set *CheckerSet) mayLackPremise(c checkers.Checker) bool {
 	return set.plan.Beyond && checkers.OfLiveness(c) || slices.Contains(set.needData, c.Name())
 }
 
-// completeSignatures adds the parts that the plan's engine has.
+// completeSignatures appends the parts that tell the causes of findings apart.
 func (set *CheckerSet) completeSignatures(log *history.Log, checks []outcome.Check) {
-	rules := set.plan.rules()
-	if roles := set.scenario.signatureRoles(set.plan); roles != nil {
-		causes := log
-		if !rules.RecoveryIsEstimated { // stored signatures may end with a later error
-			causes = runchecks.UntilGivenUp(log)
-		}
-		roles.NameCauses(causes, checks)
+	causes := log
+	if !set.plan.rules().RecoveryIsEstimated { // stored signatures may end with a later error
+		causes = runchecks.UntilGivenUp(log)
 	}
-	if rules.KnownLossUnnamed {
-		judge.UnnameKnownLoss(checks)
-	}
-	if !rules.UnnamedStalls {
-		runchecks.NameStalls(log, checks)
-	}
-	if set.scenario.service().GuestProbe != nil && !rules.CoarseGoFindings {
+	set.scenario.signatureRoles(set.plan).NameCauses(causes, checks)
+	runchecks.NameStalls(log, checks)
+	if set.scenario.service().GuestProbe != nil {
 		runchecks.NameProbeError(log, checks)
 	}
 }

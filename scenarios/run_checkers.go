@@ -140,12 +140,9 @@ func (s *Scenario) replicaCheckers(kind systemKind) []checkers.Checker {
 	return []checkers.Checker{optional.Checker{Checker: runchecks.OneLeaderPerTerm(roles)}, runchecks.StatesAgree(roles)}
 }
 
-// signatureRoles returns the roles that signatures name, or nil if the plan's signatures name no causes. Apache's servers are
-// left out, because their own checkers name causes.
+// signatureRoles returns the roles that signatures name. Apache's servers are left out, because
+// their own checkers name causes.
 func (s *Scenario) signatureRoles(p *Plan) runchecks.Roles {
-	if p.rules().CoarseSignatures {
-		return nil
-	}
 	roles := runchecks.Roles{}
 	for client := 1; client <= p.Clients; client++ {
 		role, _ := roleOf(s.Roles, client)

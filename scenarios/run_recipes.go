@@ -39,7 +39,7 @@ func (s *Scenario) countRecipes(log *history.Log, out *outcome.Outcome) *recorde
 // so there only a hunt as a whole must complete it.
 func (set *CheckerSet) requireCompletion(out *outcome.Outcome) {
 	gaps := declared.Incomplete(out.Recipes)
-	if len(gaps) > 0 && out.Verdict == outcome.Pass && len(set.plan.Faults) == 0 && !set.plan.rules().FewerHoldRules {
+	if len(gaps) > 0 && out.Verdict == outcome.Pass && len(set.plan.Faults) == 0 {
 		out.Verdict, out.Reason = outcome.Vacuous, gaps[0]
 	}
 }

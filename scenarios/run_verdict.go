@@ -49,7 +49,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.
 // describeRun adds what the scenario and the plan say about a run.
 func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	s, p := set.scenario, set.plan
-	run.Seed, run.Rules, run.Strict = p.Seed, p.rules(), s.Settings.Strict
+	run.Seed, run.Strict = p.Seed, s.Settings.Strict
 	run.Checkers, run.NeedData = set.All(), set.needData
 	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands || s.HasGoProcesses()
 	run.Tests = set.scenario.testClients(set.plan)

@@ -151,9 +151,7 @@ func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Servic
 		Probe:  service.Probe, Programs: s.programs(p, about), Hooks: hooks, LocalServer: p.localServer(),
 		Judge: func(log *history.Log, out *outcome.Outcome) {
 			out.Marks = about.Marks.Counts()
-			if !p.rules().UnconnectedServerBugs {
-				s.System.ExcuseUnconnected(log, out, func(server int) bool { return a.World.Net.HasConnected(sim.ServerHost(server)) })
-			}
+			s.System.ExcuseUnconnected(log, out, func(server int) bool { return a.World.Net.HasConnected(sim.ServerHost(server)) })
 			set.judge(log, out, o)
 		},
 		Recheck: func(saved *outcome.Outcome) *outcome.Outcome { return Recheck(s, p, saved) },

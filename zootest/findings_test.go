@@ -31,7 +31,8 @@ func TestTheErrorOfAGoProbeIsInItsSignature(t *testing.T) {
 	c := storeCluster(nil, false)
 	c.Probe = func(*zootest.Process) error { return errors.New("the store is read-only") }
 	require.Equal(t, outage+"; the store is read-only", runCalmly(c, scenarios.Engine).Findings()[0].Signature)
-	require.Equal(t, outage, runCalmly(c, 7).Findings()[0].Signature)
+	_, found := runCalmly(c, 7).Find(outage)
+	require.True(t, found, "the signature that engine 7 stored still matches")
 }
 
 func awaitGrant(p *zootest.Process) {

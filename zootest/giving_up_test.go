@@ -54,7 +54,7 @@ func TestOnlyALongOrLateFaultLetsAProgramGiveUp(t *testing.T) {
 		{scenarios.Engine, "any", "at 15s for 5s cut client 1", true},
 		{scenarios.Engine, "any", "at 3s for 80s kill servers", true},
 		{scenarios.Engine, "", "at 3s for 80s kill servers", false},
-		{10, "after-the-load", "at 15s for 5s cut client 1", false},
+		{10, "after-the-load", "at 15s for 5s cut client 1", true},
 		{10, "long-cut", "at 3s for 30s cut client 1", true},
 	} {
 		out := underDrawn(t, s, c.engine, c.pattern, c.clause)

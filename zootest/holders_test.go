@@ -105,7 +105,7 @@ func TestADeposedLeaderMustNoticeInTime(t *testing.T) {
 	require.Empty(t, rulesBroken(underIn(t, World{Clients: 1, Settle: 20 * time.Second}, leading(8*time.Second), deposes)))
 }
 
-func TestAPartitionedLeaderIsAKnownDefectOnlyInOlderPlans(t *testing.T) {
+func TestAPartitionedLeaderIsAFindingInOlderPlansToo(t *testing.T) {
 	s := scenario("partitioned", World{Clients: 1}.orDefault(), leading(0))
 	p := s.Draw(1)
 	p.Faults = []fault.Clause{{Kind: fault.Cut, Who: fault.Client(1), At: clock.Span(time.Second), For: clock.Span(8 * time.Second)}}
@@ -114,13 +114,7 @@ func TestAPartitionedLeaderIsAKnownDefectOnlyInOlderPlans(t *testing.T) {
 
 	p.Engine = 7
 	out, _ = scenarios.Run(s, p, scenarios.Options{})
-	require.Empty(t, rulesBroken(out))
-	require.Equal(t, 1, threats(out, "known defect of go-zookeeper/zk: no expiry while disconnected"))
-
-	s.Settings.KnownDefects = true
-	out, _ = scenarios.Run(s, p, scenarios.Options{})
-	require.Len(t, out.Findings(), 1)
-	require.Equal(t, "leader-notified: it is partitioned", out.Findings()[0].Signature)
+	require.Equal(t, []string{"leader-notified: it is partitioned"}, signaturesOf(out))
 }
 
 func threats(o *outcome.Outcome, name string) (n int) {

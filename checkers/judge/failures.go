@@ -85,7 +85,7 @@ func (j *judge) processFailure(fact *history.Fact) *failure {
 	lines := j.linesBetween(x.process, j.bornAt(x.process, x.at), x.at)
 	pytest := frames.PytestChain(lines)
 	switch {
-	case pytest != nil && f.After == "" && (f.Test == nil || f.Test.Stack == nil || j.run.Rules.UnjudgedEndings || frames.ParseError(f.Test.Message).Type == pytest[0].Type):
+	case pytest != nil && f.After == "" && (f.Test == nil || f.Test.Stack == nil || frames.ParseError(f.Test.Message).Type == pytest[0].Type):
 		x.chain = pytest
 	case f.Test != nil:
 		x.chain = withCauses(f.Test.Message, lines)

@@ -78,7 +78,7 @@ func (t *trouble) mayBreakInvariant(at clock.Instant, quotesError bool) bool {
 // may keep the error of a call to itself until it has reconnected.
 func (j *judge) awaitsOrGetsError(t *trouble, at clock.Instant) bool {
 	isAway := t.back == clock.Never || at.Sub(t.back) <= held.Prompt
-	return isAway && !t.fault.Late && t.fault.On.At.Add(usualOutage) <= at && !j.run.Rules.UnjudgedEndings
+	return isAway && !t.fault.Late && t.fault.On.At.Add(usualOutage) <= at
 }
 
 // afterWork judges a process that has had answers again. It has carried on, unless those were its clean-up or another thread's.

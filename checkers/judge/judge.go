@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/silence"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
@@ -17,7 +16,6 @@ import (
 // Run is what the history does not say about its run.
 type Run struct {
 	Seed   string
-	Rules  engine.Rules
 	Strict warnings.Level // each doubt up to this level is a finding
 
 	Checkers []checkers.Checker // all that have looked at the run
@@ -81,7 +79,7 @@ func Decide(log *history.Log, out *outcome.Outcome, run Run) {
 	j.decideStorms(book)
 	j.warnOfExit(out)
 	j.noteLongOutage(out)
-	setAsideUnsimulated(log, out, run.Checkers, run.Rules)
+	setAsideUnsimulated(log, out, run.Checkers)
 }
 
 // rule gives an entry the ruling of the first row that covers it.

@@ -16,8 +16,7 @@ const longestComputation = 30 * time.Second
 // computation covers a busy thread that has polled nothing, and has ended its loop by itself. That may be a search with a time
 // budget, which happens to begin after a fault. It may also be a wait for another thread, so it stays a doubt.
 func (j *judge) computation(e *entry) decision {
-	mayBeStored := j.run.Rules.ComputationsSpin && !j.run.Rules.SpinningUnnoticed // earlier releases had no such finding
-	if e.Rule != runchecks.BusyThread || mayBeStored || j.run.Expected.has(e.Finding) {
+	if e.Rule != runchecks.BusyThread || j.run.Expected.has(e.Finding) {
 		return decision{}
 	}
 	hasEnded := func(f *history.Fact) bool {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 )
@@ -21,12 +20,11 @@ func TestAShortComputationIsOnlyADoubt(t *testing.T) {
 		end      int
 		want     recorded.Ruling
 	}{
-		"it has ended":          {6 * time.Second, Run{}, 60, recorded.Doubted},
-		"it polls":              {0, Run{}, 60, recorded.Stands},
-		"it is long":            {40 * time.Second, Run{}, 60, recorded.Stands},
-		"it lasts to the end":   {6 * time.Second, Run{}, 6, recorded.Stands},
-		"the test expects it":   {6 * time.Second, expects, 60, recorded.Stands},
-		"the plan is of before": {6 * time.Second, Run{Rules: engine.For(12)}, 60, recorded.Stands},
+		"it has ended":        {6 * time.Second, Run{}, 60, recorded.Doubted},
+		"it polls":            {0, Run{}, 60, recorded.Stands},
+		"it is long":          {40 * time.Second, Run{}, 60, recorded.Stands},
+		"it lasts to the end": {6 * time.Second, Run{}, 6, recorded.Stands},
+		"the test expects it": {6 * time.Second, expects, 60, recorded.Stands},
 	} {
 		s := newStory().at(4)
 		seq := s.fact(history.Fact{Kind: history.Spinning, Client: 1, Guest: &history.Guest{Computed: c.computed}})

@@ -57,7 +57,7 @@ func (j *judge) beyond(e *entry) decision {
 	isOutage := func(other *entry) bool {
 		return other.Rule == "progress-after-heal" || other.Rule == "service-recovers"
 	}
-	return harmless.onlyIf(j.run.isOfLiveness(e.Finding) || !j.run.Rules.UnjudgedEndings && slices.ContainsFunc(j.entries, isOutage))
+	return harmless.onlyIf(j.run.isOfLiveness(e.Finding) || slices.ContainsFunc(j.entries, isOutage))
 }
 
 func (j *judge) optionalRule(e *entry) decision {

@@ -56,10 +56,10 @@ func (j *judge) decideStorms(book ledger) {
 	}
 }
 
-// reliesOn reports whether a stored plan may have shown a storm, or the test expects it. A true one can lack every sign.
+// reliesOn reports whether the test expects a storm. A true one can lack every sign.
 func (j *judge) reliesOn(s storm, f outcome.Finding) bool {
 	f.Class, f.Warning = outcome.Bug, warnings.RetryStorm
-	return (j.run.Rules.StormsNeedNoSign || j.run.Expected.has(f)) && !onlyAnswers(s.RepeatedError)
+	return j.run.Expected.has(f) && !onlyAnswers(s.RepeatedError)
 }
 
 // onlyAnswers reports whether a server logs an error at the pace of its callers.

@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
@@ -76,7 +75,7 @@ func TestAFurtherStormOfOneIncarnationIsOfLevel2(t *testing.T) {
 	assert.True(t, failsOnSecond(2, warnings.Level1))
 }
 
-func TestAStormThatIsStoredOrExpectedNeedsNoSign(t *testing.T) {
+func TestAnExpectedStormNeedsNoSign(t *testing.T) {
 	fails := func(process int, run Run) bool {
 		s := emptyStory()
 		s.log.End.RepeatedErrors = []recorded.RepeatedError{{
@@ -86,8 +85,8 @@ func TestAStormThatIsStoredOrExpectedNeedsNoSign(t *testing.T) {
 		_, found := s.decide(run).Find("retry-storm: no session")
 		return found
 	}
-	assert.False(t, fails(1, Run{Rules: engine.For(engine.Latest)}))
-	assert.True(t, fails(1, Run{Rules: engine.For(12)}))
-	assert.True(t, fails(1, Run{Expected: func(f outcome.Finding) bool { return f.Rule == "retry-storm" }}))
-	assert.False(t, fails(-1, Run{Rules: engine.For(12)}), "a server that only answers")
+	expects := Run{Expected: func(f outcome.Finding) bool { return f.Rule == "retry-storm" }}
+	assert.False(t, fails(1, Run{}))
+	assert.True(t, fails(1, expects))
+	assert.False(t, fails(-1, expects), "a server that only answers")
 }

@@ -16,7 +16,7 @@ var assertionLibrary = regexp.MustCompile(`^(org\.)?(junit|opentest4j|assertj|ha
 // Python. It moves their entries to a check of the outcome.
 func (j *judge) requireThreadAssertions(out *outcome.Outcome) {
 	for _, e := range j.entries {
-		if j.run.Rules.ThreadAssertionsWarn || !e.optional || !j.isThreadAssertion(e) {
+		if !e.optional || !j.isThreadAssertion(e) {
 			continue
 		}
 		i := slices.IndexFunc(out.Checks, func(c outcome.Check) bool { return c.Name == e.Checker })

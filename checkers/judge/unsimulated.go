@@ -7,13 +7,12 @@ import (
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // setAsideUnsimulated keeps what the limits of a run can explain from being reported as the program's bug. Set has the checkers of the run.
-func setAsideUnsimulated(log *history.Log, out *outcome.Outcome, set []checkers.Checker, rules engine.Rules) {
+func setAsideUnsimulated(log *history.Log, out *outcome.Outcome, set []checkers.Checker) {
 	end := log.End
 	if end == nil || len(end.Limits) == 0 {
 		return
@@ -23,7 +22,7 @@ func setAsideUnsimulated(log *history.Log, out *outcome.Outcome, set []checkers.
 		out.EndedBy = &end.Limits[0]
 	}
 	out.SetAside(func(f outcome.Finding) []history.Limit {
-		if x := reportedFailure(log, f); x != nil && x.Kind != history.Hung && !rules.RefusalsExplainAll {
+		if x := reportedFailure(log, f); x != nil && x.Kind != history.Hung {
 			return refusalOf(x)
 		}
 		return slices.DeleteFunc(slices.Clone(end.Limits), func(l history.Limit) bool { return !explains(l, f, set) })

@@ -72,8 +72,6 @@ var baseHistories = []baseHistory{
 		s.heal().at(healed + patience - time.Second).release(nil)
 		return s.giveUp().stop()
 	}},
-	{row: "no-local-expiry", write: func(evidence bool) *script { return olderLeader(evidence, zk) }},
-	{row: "no-local-expiry", write: func(evidence bool) *script { return olderLeader(evidence, "") }},
 	{row: "silence-unnoticed", write: func(evidence bool) *script {
 		return partitionedLeader(0, 9*time.Second, func(s *script) {
 			s.at(either(evidence, 4*time.Second, time.Second)).send(1, history.Op{Name: "setData", Path: "/x"}, history.Pending)
@@ -196,13 +194,6 @@ func takeoverAfterCut(ofLeader bool, first, second int64) *script {
 
 func pausedLeader(paused bool) *script {
 	return partitionedLeader(0, 8*time.Second, when(paused, func(s *script) { s.fault("pause", 1, time.Second, 5*time.Second) }))
-}
-
-func olderLeader(older bool, library string) *script {
-	s := partitionedLeader(0, 9*time.Second, func(*script) {})
-	s.log.Facts[1].Guest.Library = library
-	s.log.Facts[len(s.log.Facts)-1].Guest.HoldRules = !older
-	return s
 }
 
 func works(s *script) { s.send(1, history.Op{Name: "setData", Path: "/work"}, history.OK) }

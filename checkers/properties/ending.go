@@ -26,7 +26,7 @@ type ending struct {
 // endingBefore returns nil if one of them still runs at the end of a wait, and so could have repaired the tree.
 func (set Set) endingBefore(log *history.Log, end *history.Fact) *ending {
 	x := held.Of(log)
-	if !end.Guest.Wait.SparesEndings || x.Healed == nil {
+	if x.Healed == nil {
 		return nil
 	}
 	g := &ending{index: x, healed: x.Healed.At, stay: end.Guest.Wait.Stay}

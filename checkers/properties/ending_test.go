@@ -25,7 +25,7 @@ func (r *run) heal() *run          { return r.fact(10, history.Healed) }
 func (r *run) returns(at int) *run { return r.fact(at, history.Returned) }
 
 // checkAfterEnd judges that there is one node below /m, which is not marked as stopped, in a wait that begins at 200 s.
-func (r *run) checkAfterEnd(spares bool) (found bool, tally recorded.Property) {
+func (r *run) checkAfterEnd() (found bool, tally recorded.Property) {
 	oneMaster := func(t *Tree) error {
 		if all := t.Children("/m"); len(all) != 1 || all[0].Data() == "stopped" {
 			return fmt.Errorf("the masters are %v", all)
@@ -33,7 +33,7 @@ func (r *run) checkAfterEnd(spares bool) (found bool, tally recorded.Property) {
 		return nil
 	}
 	wait := usualWait
-	wait.Since, wait.SparesEndings = second(200), spares
+	wait.Since = second(200)
 	r.log.Fact(history.Fact{Kind: factkind.PropertiesAwaited, At: second(260), Guest: &history.Guest{Wait: &wait}})
 	set := Set{OfTree: []Property{{Kind: recorded.Eventually, Name: "p", Check: oneMaster}}, Processes: map[int]Process{1: {}, 2: {}}}
 	c := set.Checkers()[1].Check(&r.log)
@@ -63,12 +63,10 @@ func TestWhatProgramsLeaveAsTheyEndIsNoFinding(t *testing.T) {
 		"two masters leave in turn":  {master().register(5, "/m/b").heal().commit(30, "/m/a").commit(31, "/m/b").returns(31), true, 1, 0},
 		"it has not ended after all": {master().heal().commit(15, "/m/a"), true, 1, 0},
 	} {
-		found, tally := c.run.checkAfterEnd(true)
+		found, tally := c.run.checkAfterEnd()
 		require.Equal(t, c.found, found, name)
 		require.Equal(t, []int{c.judged, c.endedFalse}, []int{tally.Judged, tally.EndedFalse}, name)
 	}
-	found, _ := master().heal().commit(15, "/m/a").returns(15).checkAfterEnd(false)
-	require.True(t, found, "a stored plan keeps its finding")
 }
 
 func TestNoInvariantSeesTheTeardownOfAnInterruptedTest(t *testing.T) {

@@ -67,7 +67,6 @@ func TestAnExitForWantOfADependencyIsALimitation(t *testing.T) {
 	} {
 		assert.Equal(t, c.want, classOf(t, engine.For(7), c.facts), name)
 	}
-	assert.Equal(t, outcome.Bug, classOf(t, engine.For(6), slices.Concat(blackout, crash(11.1))))
 }
 
 func TestAFailedRecoveryNamesTheEndOfTheLastFault(t *testing.T) {

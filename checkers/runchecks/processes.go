@@ -31,12 +31,8 @@ var processRules = []checkers.Rule{
 
 // Processes checks the real processes of a run.
 func Processes(rules engine.Rules, needs Dependencies, roles Roles) checkers.Checker {
-	if rules.EarlyExitsAreBugs || !rules.RecoveryIsEstimated {
+	if !rules.RecoveryIsEstimated {
 		needs = nil
-	}
-	shapeOf := shapeWithoutIDs
-	if rules.SignaturesKeepHexIDs {
-		shapeOf = Shape
 	}
 	return checkers.New(ProcessChecker, processRules, func(e *checkers.Evidence, r *checkers.Result) {
 		r.Examined(1) // the absence of a failure is the evidence
@@ -48,16 +44,16 @@ func Processes(rules engine.Rules, needs Dependencies, roles Roles) checkers.Che
 				r.Undecided(fmt.Sprintf("%s wrote an assertion that cannot be read, and may have failed (%s): %s", r.HostName(f.Client), f.Guest.Error, f.Guest.Data))
 			case history.ProcessFailed:
 				if !Tolerated(e.Log, f) && !needs.reportEarlyExit(e, r, f, roles) {
-					reportFailure(e, r, f, roles, shapeOf)
+					reportFailure(e, r, f, roles)
 				}
 			}
 		}
 	})
 }
 
-func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, roles Roles, shapeOf func(message string) string) {
+func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, roles Roles) {
 	x, who := f.Guest.Failure, r.HostName(f.Client)
-	shape, text := shapeOf(x.Message), x.Message
+	shape, text := shapeWithoutIDs(x.Message), x.Message
 	switch {
 	case x.KeepsExiting:
 		shape, text = roles.crashShape("the server does not stay up", f), who+" does not stay up: "+x.Message
@@ -90,6 +86,9 @@ func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, ro
 		evidence = append(lastLine(e, f), f.Seq)
 	}
 	r.Find(rule.ID, shape, rule.Class, evidence, "at %s %s", f.At, text)
+	if shape == shapeWithoutIDs(x.Message) { // engine 5 kept the letters of hexadecimal ids
+		r.Formerly(Shape(x.Message))
+	}
 	switch {
 	case x.Deadlock:
 		r.Headline("Deadlock in " + x.Caller)

@@ -129,3 +129,16 @@ func TestACrashIsNotBlamedOnSLF4J(t *testing.T) {
 		}
 	}
 }
+
+func TestASignatureWithTheLettersOfAnIDStillMatches(t *testing.T) {
+	const message = "node 707a6be891788f2f is missing"
+	failure := &history.ProcessFailure{Kind: history.DeclaredFailure, Message: message}
+	log := logOf(history.Fact{Kind: history.ProcessFailed, Client: 1, Guest: &history.Guest{Failure: failure}})
+	out := outcome.Outcome{Checks: []outcome.Check{runchecks.Processes(engine.Rules{}, nil, twoRoles).Check(log)}}
+
+	f, found := out.Find("process-fail: " + runchecks.Shape(message))
+	assert.True(t, found)
+	assert.Equal(t, "process-fail: node # is missing", f.Signature)
+	_, found = out.Find("process-fail: " + runchecks.Shape("node 707a6be891788f2f is stale"))
+	assert.False(t, found)
+}

@@ -66,10 +66,6 @@ type Rules struct {
 	NarrowDelays bool
 	// NewPythonsUnread delays the threads of CPython 3.15 and later like those of an unknown runtime.
 	NewPythonsUnread bool
-	// ThreadAssertionsWarn treats an assertion that ends a thread of a client like any other exception there.
-	ThreadAssertionsWarn bool
-	// ThrowingTasksFail takes a task that only throws an AssertionError for a failed assertion of its test.
-	ThrowingTasksFail bool
 	// TestSetsByName spares the writes of a source set only if its name says that it has tests.
 	TestSetsByName bool
 	// CollectionsTakeNoTime lets a Java loop that allocates collect garbage any number of times without virtual time passing.
@@ -78,8 +74,6 @@ type Rules struct {
 	ChecksumsIgnored bool
 	// UrgentDataUnnoticed records no limit when a program sends urgent data.
 	UrgentDataUnnoticed bool
-	// RenamesUnnoticed gives no warning about a rename whose directory is never synced.
-	RenamesUnnoticed bool
 	// ClassesBySpelling groups ZooKeeper requests by the spelling of their paths alone, and makes all multis one class.
 	ClassesBySpelling bool
 	// WordsBesideIDsStay takes each series of letters for a word of a class, if the node's name has a number too.
@@ -106,28 +100,27 @@ type Rules struct {
 	SharedHostNames bool // the simulator's own hosts keep their names even if a role of servers has the same
 
 	// Drawing a plan, and the phases of its run.
-	NoRoots               bool // plans share no start-up
-	NoRootsForGoClients   bool // nor do those with Go clients of real servers
-	NoReadiness           bool // clients and faults do not wait until the system is ready, and no role must finish
-	ServersAreOneGroup    bool // faults select among all servers, whatever their roles
-	FixedDefaultDuration  bool // the default duration does not follow the session timeout
-	BlankPIDFilesStay     bool // nobody removes the blank PID file that keeps a server from starting after a crash
-	UnorderedRestarts     bool // after a power loss all roles start at once, whatever they depend on
-	ServersAwaitNoLocks   bool // a run ends although a server waits for a lock that has no holder
-	EnsembleIsUnobserved  bool // nothing beside a user's servers counts as a client of ZooKeeper
-	NoTTLForGoGuests      bool // the built-in servers have TTL nodes only if some guest is a real process
-	NoFourLetterWords     bool // the built-in servers answer only isro
-	FewerHoldRules        bool // a process holds one lock at a time, leaders may overlap, and only declared waiters count
-	BroadWaits            bool // an unrelated lock, node or kill ends the wait for a stall or a deposed holder, and no leaked permit is awaited
-	AwaitsDeadRoles       bool // a run waits a minute for a late recovery although no server of a role will start again
-	NoTestCleanups        bool // what a Go guest gives to t.Cleanup never runs
-	GuestsAreNeverSlow    bool // slowcpu does not fire on a guest
-	NoFinalServerChecks   bool // servers that exit repeatedly, or recover late, are not examined at the end
-	PythonStacksOnAbort   bool // Python is asked for its stacks with SIGABRT, which ends a worker of gunicorn
-	CrashLoopsStayDown    bool // a server that has exited too often during the faults is not restarted after them
-	NoConnectionCensus    bool // connections are not listed when a program hangs, or checked for leaks
-	UnconnectedServerBugs bool // a server that nothing ever connected to can be blamed for not recovering
-	RecoveryIsEstimated   bool // the supervisor watches no server and traces no exit to a fault: see Policy.Estimates in its package
+	NoRoots              bool // plans share no start-up
+	NoRootsForGoClients  bool // nor do those with Go clients of real servers
+	NoReadiness          bool // clients and faults do not wait until the system is ready, and no role must finish
+	ServersAreOneGroup   bool // faults select among all servers, whatever their roles
+	FixedDefaultDuration bool // the default duration does not follow the session timeout
+	BlankPIDFilesStay    bool // nobody removes the blank PID file that keeps a server from starting after a crash
+	UnorderedRestarts    bool // after a power loss all roles start at once, whatever they depend on
+	ServersAwaitNoLocks  bool // a run ends although a server waits for a lock that has no holder
+	EnsembleIsUnobserved bool // nothing beside a user's servers counts as a client of ZooKeeper
+	NoTTLForGoGuests     bool // the built-in servers have TTL nodes only if some guest is a real process
+	NoFourLetterWords    bool // the built-in servers answer only isro
+	FewerHoldRules       bool // a process holds one lock at a time, leaders may overlap, and only declared waiters count
+	BroadWaits           bool // an unrelated lock, node or kill ends the wait for a stall or a deposed holder, and no leaked permit is awaited
+	AwaitsDeadRoles      bool // a run waits a minute for a late recovery although no server of a role will start again
+	NoTestCleanups       bool // what a Go guest gives to t.Cleanup never runs
+	GuestsAreNeverSlow   bool // slowcpu does not fire on a guest
+	NoFinalServerChecks  bool // servers that exit repeatedly, or recover late, are not examined at the end
+	PythonStacksOnAbort  bool // Python is asked for its stacks with SIGABRT, which ends a worker of gunicorn
+	CrashLoopsStayDown   bool // a server that has exited too often during the faults is not restarted after them
+	LeaksUnawaited       bool // a run does not wait to see whether connections leak
+	RecoveryIsEstimated  bool // the supervisor watches no server and traces no exit to a fault: see Policy.Estimates in its package
 
 	// SilenceUnawaited records the start of an attempt only after a failure. A run waits neither for a call that stays open, nor
 	// for calls that have ceased, nor for a hold that starves its waiters.
@@ -139,8 +132,6 @@ type Rules struct {
 	ShortFinalRead       bool // missing values count as lost after half of settle, and each empty poll interrupts a drain
 	ShortRedelivery      bool // the wait for a queue's missing values ends once it has cost as much as the run before it
 	AwaitsOverwritten    bool // a log's final read waits for late entries even if another append has taken the offset of one
-	CallsAreTrusted      bool // an impossible acknowledgment, or calls that do not fit together, give a finding
-	RepliesAreUnread     bool // exit code 0 acknowledges a write whatever its reply was, and a load that gets only errors passes
 	FinalReadAtOneServer bool // the contents of the servers are not compared
 	UniformOperations    bool // every run overwrites all keys at one rate, and reads a set only after the faults
 
@@ -153,36 +144,22 @@ type Rules struct {
 	// LaxStatements lets an older value stand after a declaration that cannot be read, and awaits no property that a program
 	// which must finish first states after the faults.
 	LaxStatements bool
-	// EndingsAreJudged fails a condition of the tree that programs break as they end by themselves, as by closing their sessions.
-	EndingsAreJudged bool
 
-	// What is read from programs, and how findings are named.
-	CoarseGoFindings     bool // the error of a probe in Go is in no signature, and the stack of a Go client that waits is not recorded
+	// What is read from programs.
+	GoWaitersUnasked     bool // a Go client that waits is not asked for its stack
 	NoAntithesisSDK      bool // the output of the Antithesis SDKs is not read
-	DroppedAssertions    bool // an SDK's record must be strict JSON with booleans, and a run with an unreadable assertion can pass
-	OneSignaturePerTest  bool // all failures of one test of a test runner share a signature
+	DroppedAssertions    bool // an SDK's record must be strict JSON with booleans to count as a declaration
 	NoLoggedDeclarations bool // a declaration after a logger's prefix is ordinary output
 	UnnamedGaps          bool // a call that fails as on an older kernel is not recorded
-	RefusalsExplainAll   bool // any refused call sets a failure aside, whether or not it caused it
 	CoarseRefusals       bool // trying io_uring beside epoll can explain a death, and a unix socket of another host is no refusal
-	OneLimitPerSuite     bool // a test runner gets no more time when a test has passed, and no warning names its limit
+	OneLimitPerSuite     bool // a test runner gets no more time when a test has passed
 	NoStartFailures      bool // a program that exits before it has done anything has crashed, and is no set-up error
-	OnlyMainCrashes      bool // the crash of a thread or a child process goes unnoticed
-	FewerFrames          bool // signatures name neither the user's function nor a deadlock, and the crash of a virtual thread goes unnoticed
 	FirstWordIsLevel     bool // the line that a signature quotes is chosen by the first word like a level, even in the name of a thread
-	UnnamedStalls        bool // the signature of a missed deadline or an unprocessed item does not say whether later ones are done
-	OnlyLongCutsExcuse   bool // a program may give up only in the pattern long-cut, and not at a late fault or in another long outage
-	UnjudgedEndings      bool // a client's exit after SIGTERM, a test's further failures, and the failure of a test that is then killed are no facts
+	FuturesUnwatched     bool // no probes are put into a JVM's futures
 	FixedPropertyTimes   bool // the setting settle gives the properties of real processes no more time, and an absent minority adds a back-off to each recovery
 	SettleHidesExpected  bool // the setting settle also lengthens the time of a rule whose violation the test expects
-	ComputationsSpin     bool // under "checks: all", a short computation that keeps reading the clock is a finding
-	StormsNeedNoSign     bool // an error that is logged many times a second is a retry storm, also without a sign of a retry
 	NoWaitForConsumers   bool // a run does not wait for a consumer that has yet to show itself
 	FewerLogLevels       bool // the line that a signature quotes is chosen without the levels of nginx, pino, .NET and others
-	CoarseSignatures     bool // signatures name neither the role and error of a crash, nor the cause of a loss or an outage
-	EarlyExitsAreBugs    bool // a server that exits at its start because a dependency is down has crashed like any other
-	SignaturesKeepHexIDs bool // signatures keep the letters of hexadecimal ids
-	KnownLossUnnamed     bool // the signature of two holders does not say that one knew of its lost session
 
 	// The settings of ZooKeeper's servers.
 	ShortSessions   bool // servers grant at most 10 s, unless they run beside a user's, and their knob can only lower that

@@ -44,7 +44,7 @@ type Wait struct {
 	Recovery time.Duration `json:"recovery"` // after each fault, in which no deadline's clock runs
 	// Decided, if set, is when all properties were decided. The run has then waited on for calls that were open or had ceased.
 	Decided clock.Instant `json:"decided,omitempty"`
-	// SparesEndings says that a function of the tree does not fail because the programs have ended.
+	// SparesEndings is in the stored histories of engines 11 to 13. It has no effect.
 	SparesEndings bool `json:"spares_endings,omitempty"`
 	// Quorum, if set, lets those clocks run while a minority of ZooKeeper's servers is away.
 	Quorum *Quorum `json:"quorum,omitempty"`

@@ -27,16 +27,6 @@ func usesGoLibrary(x *held.Index, client int) bool {
 	return slices.ContainsFunc(x.Process(client).Dials, func(f *history.Fact) bool { return f.Guest.Library != "" })
 }
 
-// inOlderPlan: releases without history.Guest.HoldRules blamed a partitioned leader on its library.
-func inOlderPlan(goLibrary bool) func(*held.Index, *Case) *Evidence {
-	return func(x *held.Index, c *Case) *Evidence {
-		if x.HoldRules || c.Deadline.Signal != Silence || usesGoLibrary(x, c.Client) != goLibrary {
-			return nil
-		}
-		return evidence(c.Hold.Evidence, "its library reports an expiry only after a reconnect")
-	}
-}
-
 // silenceUnnoticed: the library still sent requests on a connection that it should have given up, after two thirds of a
 // session timeout without a message. The program's time starts when that connection ends.
 func silenceUnnoticed(x *held.Index, c *Case) *Evidence {

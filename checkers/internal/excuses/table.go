@@ -55,17 +55,6 @@ var Table = []Row{
 	{Name: "in-a-call", About: Overstay, find: inACall, When: "while the holder was blocked in a call"},
 	{Name: "unreachable", About: Overstay, find: delayedBy(obstacles), When: "while the service could not notify the holder"},
 	{
-		Name: "no-local-expiry", About: Overstay, find: inOlderPlan(true), When: "by a partitioned leader in a plan of an earlier release",
-		Defect: "known defect of go-zookeeper/zk: no expiry while disconnected",
-		Text: "it and its forks report an expired session only after they reconnect, so a leader that is partitioned keeps leading " +
-			"unless it steps down on StateDisconnected",
-	},
-	{
-		Name: "no-local-expiry", About: Overstay, find: inOlderPlan(false), When: "by a partitioned leader in a plan of an earlier release",
-		Defect: "known defect of many clients: a partitioned leader keeps leading",
-		Text:   "a client may learn that its session expired only when it reconnects, so a leader must step down when it is disconnected",
-	},
-	{
 		Name: "silence-unnoticed", About: Overstay, find: silenceUnnoticed, When: "because the client library did not notice a silent server",
 		Defect: "known defect of kazoo: no disconnect while it keeps sending",
 		Text:   "each request puts off the next ping, so a client that sends without waiting for replies never notices a silent server",

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -32,13 +33,21 @@ func TestSavedPlansOfTheReleasesKeepTheirSignatures(t *testing.T) {
 // runLine is the part of a JSON line of type "run" that the tests look at.
 type runLine struct {
 	Digest string
-	Checks []struct{ Findings []struct{ Signature string } }
+	Checks []struct {
+		Findings []struct{ Signature, Formerly string }
+	}
 }
 
-func signaturesIn(t *testing.T, out output) (all []string) {
+// signaturesIn returns the signature of each finding. If that matches a stored one, as a finer or a reworded signature does,
+// the stored one replaces it.
+func signaturesIn(t *testing.T, out output, stored ...string) (all []string) {
 	for _, run := range decodeLines[runLine](t, out) {
 		for _, check := range run.Checks {
 			for _, f := range check.Findings {
+				matches := func(s string) bool { return f.Formerly == s || strings.HasPrefix(f.Signature, s+"; ") }
+				if i := slices.IndexFunc(stored, matches); i >= 0 && !slices.Contains(stored, f.Signature) {
+					f.Signature = stored[i]
+				}
 				all = append(all, f.Signature)
 			}
 		}

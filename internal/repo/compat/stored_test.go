@@ -61,7 +61,7 @@ func findingsReplayAndRender(t *testing.T, r *release) {
 
 		replay := r.replay(z, filepath.Join(z.dir, f.Name()))
 		require.Equal(t, 1, replay.code, "%s: %s", f.Name(), replay.stderr)
-		require.Contains(t, signaturesIn(t, replay), stored.Finding.Signature)
+		require.Contains(t, signaturesIn(t, replay, stored.Finding.Signature), stored.Finding.Signature)
 
 		report := z.run("report", f.Name())
 		require.Equal(t, 0, report.code, "%s: %s", f.Name(), report.stderr)

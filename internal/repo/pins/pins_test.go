@@ -28,7 +28,8 @@ const pinned = "../compat/testdata/pinned"
 // pinsDir has the pins of this architecture. Those of amd64 lie beside the programs.
 var pinsDir = strings.TrimSuffix(pinned+"-"+abi.InPlans, "-")
 
-// pin is a line of a file in that directory: a plan, and what a released build made of it.
+// pin is a line of a file in that directory: a plan, the digest and the signatures that a released build gave its run, and
+// today's verdict and warnings. A signature is removed only if its finding was false.
 type pin struct {
 	File    string `json:"file,omitempty"`    // the scenario
 	Go      string `json:"go,omitempty"`      // a key of goClients if there is a file, and otherwise of goScenarios
@@ -61,7 +62,8 @@ func resultOf(out *outcome.Outcome) result {
 	return r
 }
 
-// A failure means that a change to what runs do lacks its rule in history/engine.
+// Another digest means that a change to what runs do lacks its rule in history/engine. After a change to a checker, look at
+// each run whose result differs, and update its pin if the new result is right.
 func TestPinsKeepTheirResults(t *testing.T) {
 	dir := buildPrograms(t)
 	for _, p := range readPins(t) {
@@ -131,8 +133,8 @@ func (p pin) run(t *testing.T, dir string, plan *scenarios.Plan) *outcome.Outcom
 func (p pin) replay(t *testing.T, dir string, plan *scenarios.Plan) result {
 	out := p.run(t, dir, plan)
 	r := resultOf(out)
-	for _, stored := range p.Signatures { // one that has a password must still match, although a run now masks it
-		if f, found := out.Find(stored); found && f.Aliases.InFamily(stored) && slices.Contains(r.Signatures, f.Signature) {
+	for _, stored := range p.Signatures { // today's may be finer, have other words, or mask a password
+		if f, found := out.Find(stored); found && slices.Contains(r.Signatures, f.Signature) {
 			r.Signatures[slices.Index(r.Signatures, f.Signature)] = stored
 		}
 	}

@@ -47,9 +47,6 @@ func (d *Deployment) Sent() [][]byte {
 
 // readsReplies reports whether the replies to commands and loads have a part in the verdict.
 func (d *Deployment) readsReplies() bool {
-	if d.plan.Rules.RepliesAreUnread {
-		return false
-	}
 	if config := d.scenario.System.ReadyWorkload(); config != nil {
 		return config.Commands != nil && d.scenario.DrivenRole().Calls
 	}

@@ -39,13 +39,11 @@ func (d *Deployment) AwaitFinish() (err error) {
 }
 
 func (d *Deployment) nameTimeLimit(g *trap.Guest) {
-	if !d.plan.Rules.OneLimitPerSuite {
-		d.world.Warn(history.Warning{
-			Kind: warnings.TimeLimit, Subject: d.roleOf(g),
-			Message: fmt.Sprintf("%s has reached its time limit of %v", d.roleOf(g), d.timeLimit()),
-			Remedy:  "if it is only slow, raise the setting time-limit",
-		})
-	}
+	d.world.Warn(history.Warning{
+		Kind: warnings.TimeLimit, Subject: d.roleOf(g),
+		Message: fmt.Sprintf("%s has reached its time limit of %v", d.roleOf(g), d.timeLimit()),
+		Remedy:  "if it is only slow, raise the setting time-limit",
+	})
 }
 
 // longestSuite ends the wait for a program that reports passed tests for ever.

@@ -13,7 +13,7 @@ import (
 // LeakedConnections returns the LeftOpen facts of the clients that have a pile of connections open since an instant.
 // Of a server, only those to ZooKeeper count. It returns none once a leak is certain.
 func (d *Deployment) LeakedConnections(since clock.Instant) (all []history.Fact) {
-	if d.plan.Rules.NoConnectionCensus || d.leftOpen != nil {
+	if d.plan.Rules.LeaksUnawaited || d.leftOpen != nil {
 		return nil
 	}
 	for _, g := range d.clients {

@@ -68,7 +68,7 @@ func (d *Deployment) RecordMishaps() {
 		if system := d.scenario.System; system != nil && (g == d.probe || g == d.workload.readerGuest) {
 			d.warnOfIgnoredFailures(system.ProbeScript, g)
 		}
-		if x := g.UnreadableAssertion(); x != nil && !d.plan.Rules.DroppedAssertions {
+		if x := g.UnreadableAssertion(); x != nil {
 			d.log.Fact(history.Fact{Kind: history.AssertionUnreadable, At: d.now(), Client: g.Number(), Guest: &history.Guest{Data: x.Text, Error: x.Problem}})
 		}
 	}

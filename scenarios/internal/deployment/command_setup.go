@@ -62,9 +62,6 @@ func (d *Deployment) checkServersStayUp() error {
 
 // Limits marks the refused calls that every program has done without.
 func (d *Deployment) Limits() []history.Limit {
-	if d.plan.Rules.RefusalsExplainAll {
-		return d.reached
-	}
 	var all []history.Limit
 	add := func(l history.Limit) {
 		if !slices.ContainsFunc(all, l.Same) {

@@ -41,7 +41,7 @@ func (d *Deployment) watchClaims() {
 	if config := d.scenario.System.ReadyWorkload(); config != nil {
 		c.run.Workload, c.run.Times = config.Workload, config.Times
 	}
-	if !d.scenario.HasServingRole() || d.plan.Rules.CallsAreTrusted {
+	if !d.scenario.HasServingRole() {
 		return
 	}
 	c.deliveries = map[string][]delivery{resolved.ProbeHost: nil}

@@ -22,7 +22,7 @@ func withoutSecondStart(err error) error {
 // recordWaiters records where the program of each Go client is blocked, if the run has waited so long that a stall is likely.
 // The census at the end comes too late for that: a program that is told to stop gives up its wait.
 func (w *world) recordWaiters(since clock.Instant, patience time.Duration) error {
-	if w.plan.Rules.CoarseGoFindings || w.now().Sub(since) < patience/2 {
+	if w.plan.Rules.GoWaitersUnasked || w.now().Sub(since) < patience/2 {
 		return nil
 	}
 	if err := w.deployment.AskForGoroutines(); err != nil {

@@ -83,7 +83,6 @@ func (w *world) newWait() recorded.Wait {
 	}
 	wait := properties.NewWait(w.now(), w.session()+w.scenario.Backoff, converge, w.scenario.GuestChecks.Converge)
 	wait.Recovery = max(wait.Recovery, leastRecovery)
-	wait.SparesEndings = !w.plan.Rules.EndingsAreJudged
 	if q := w.scenario.Quorum; q != nil {
 		wait.Quorum = &recorded.Quorum{Servers: q.Servers, Tolerates: q.Tolerates, FailOver: w.session()}
 		if checks, backoff := w.scenario.GuestChecks, w.scenario.Backoff; backoff > 0 && !w.plan.Rules.FixedPropertyTimes {

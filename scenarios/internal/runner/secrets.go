@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -83,9 +84,12 @@ func (w *world) addAliases(out *outcome.Outcome, unmasked *history.Log) {
 		other := w.service.Recheck(&saved)
 		for _, f := range findingsOf(out) {
 			for _, same := range append(other.Findings(), *f) {
-				if same.Rule == f.Rule && slices.Equal(same.Evidence, f.Evidence) && inFinding(*f) {
-					f.Aliases = withAlias(f.Aliases, f.Signature, m.Text(same.Signature))
-					f.Aliases = withAlias(f.Aliases, f.Signature, w.secrets.Mask().Text(same.Signature)) // a stored one is masked when it is read
+				if same.Rule != f.Rule || !slices.Equal(same.Evidence, f.Evidence) || !inFinding(*f) {
+					continue
+				}
+				for _, signature := range []string{same.Signature, cmp.Or(same.Formerly, same.Signature)} {
+					f.Aliases = withAlias(f.Aliases, f.Signature, m.Text(signature))
+					f.Aliases = withAlias(f.Aliases, f.Signature, w.secrets.Mask().Text(signature)) // a stored one is masked when it is read
 				}
 			}
 		}

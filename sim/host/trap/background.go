@@ -23,7 +23,7 @@ func (g *Guest) BackgroundCrashes() []recorded.BackgroundCrash { return g.backgr
 
 // watchesBackground is false for commands whose result is their exit code, and while a program prints its stacks.
 func (g *Guest) watchesBackground() bool {
-	return !g.config.Rules.OnlyMainCrashes && !g.watchesScript() && g.config.Operator == nil && g.dump == nil
+	return !g.watchesScript() && g.config.Operator == nil && g.dump == nil
 }
 
 // crashedBelow records a crash, with the circumstance that may explain it.
@@ -59,7 +59,7 @@ func (g *Guest) dropFatalBackground() {
 	since := max(g.startedAt, g.kernel.Now().Add(-windDown))
 	g.background = slices.DeleteFunc(g.background, func(c recorded.BackgroundCrash) bool {
 		e := frames.ParseError(c.Failure.Message)
-		return c.At >= since && (g.exitNames(c.Failure) || !e.IsAssertion() && !e.IsMistake() || g.config.Rules.UnjudgedEndings)
+		return c.At >= since && (g.exitNames(c.Failure) || !e.IsAssertion() && !e.IsMistake())
 	})
 }
 

@@ -30,7 +30,7 @@ func (t *thread) noteWrite(d *description, b []byte) {
 	if d == t.process.descriptors[syscall.Stderr].description && t.process.isWatched() {
 		t.lastWords.Add(b, t.host.guest.kernel.Now())
 		t.notePurpose(b)
-		if lines.EndsVirtualThread(b) && !t.host.rules.FewerFrames {
+		if lines.EndsVirtualThread(b) {
 			t.noteEnd()
 			t.lastWords, t.diesOnPurpose = lines.LastWords{}, false
 		}
@@ -39,7 +39,7 @@ func (t *thread) noteWrite(d *description, b []byte) {
 
 // notePurpose asks the JVM about an AssertionError while it is printed, because it is gone when the thread ends.
 func (t *thread) notePurpose(printed []byte) {
-	if t.process.isJava() && !t.host.rules.ThrowingTasksFail && bytes.Contains(printed, []byte("java.lang.AssertionError")) {
+	if t.process.isJava() && bytes.Contains(printed, []byte("java.lang.AssertionError")) {
 		t.diesOnPurpose = t.process.futures.DiesOnPurpose(t.stopped())
 	}
 }

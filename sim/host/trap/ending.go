@@ -82,15 +82,12 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 	}
 	if how == (Exit{}) && !wasTold {
 		g.tests.ExitedCleanly(g.kernel.Now())
-	} else if wasTold && !g.endsOfStopSignal(how) && how.Signal == 0 && !g.config.Rules.UnjudgedEndings {
+	} else if wasTold && !g.endsOfStopSignal(how) && how.Signal == 0 {
 		g.tests.Halted(g.kernel.Now())
 	}
 	g.RecordStacks() // Go exits when it has printed them
 	failure := g.crashOf(how)
 	failure.Test = g.tests.Failed()
-	if failure.Test != nil && g.config.Rules.OneSignaturePerTest {
-		failure.Test.Cause = ""
-	}
 	g.began, g.last, g.lastLines = g.began || g.host.diskWritten(), failure, g.output.from(0, 0)
 	if g.isProbe() {
 		g.probeEnded(how, failure)
@@ -134,7 +131,7 @@ func (g *Guest) crashOf(how Exit) history.ProcessFailure {
 	f.Kind, f.Exit = history.Crashed, how.String()
 	f.Error = g.errors.OfCrash(f, how.Signal != 0, g.machine.Incarnation, g.kernel.Now())
 	f.Code, f.Reason = g.errors.CodeOf(f.Error), g.errors.After(f.Error)
-	if caller := g.reader.Raised().Caller(); caller != f.Place && !g.config.Rules.FewerFrames {
+	if caller := g.reader.Raised().Caller(); caller != f.Place {
 		f.Caller = caller
 	}
 	return f
@@ -157,7 +154,7 @@ func (g *Guest) crashed(failure history.ProcessFailure, ofTest unhandled.Excepti
 	if len(declared) > 0 {
 		failure.After = declared[0].After
 	}
-	if len(declared) > 1 && (!g.config.Rules.UnjudgedEndings || failure.After != "") {
+	if len(declared) > 1 {
 		failure.Test = declared[0].Test
 		defer g.failAll(declared[1:])
 	}
@@ -181,7 +178,7 @@ func (g *Guest) failAll(failures []history.ProcessFailure) {
 
 // RecordFailedTests records what a test has declared whose process does not get to its exit.
 func (g *Guest) RecordFailedTests() {
-	if !g.config.Rules.UnjudgedEndings && !g.isProbe() {
+	if !g.isProbe() {
 		g.failAll(g.tests.Take())
 	}
 }

@@ -41,7 +41,7 @@ func (g *Guest) noteExitOnRequest(how Exit, f history.ProcessFailure) {
 	isNormal := (how == Exit{} || g.endsOfStopSignal(how)) && !strings.HasPrefix(last.Message, lines.UncaughtInMain)
 	switch {
 	case isNormal, g.hung:
-	case g.isServer() || g.config.Rules.UnjudgedEndings || how.Signal == 0 && g.wasCaught(last):
+	case g.isServer() || how.Signal == 0 && g.wasCaught(last):
 		g.provoke(crash, last)
 	default:
 		last.After = recorded.ToldToStop

@@ -46,7 +46,7 @@ func (g *Guest) line(text string, isError bool) {
 	if g.dump != nil {
 		g.readStacks(text)
 	}
-	if begins, interrupted := lines.BeginsTeardown(text); begins && !g.config.Rules.UnjudgedEndings {
+	if begins, interrupted := lines.BeginsTeardown(text); begins {
 		g.machine.Record.Do(record.TearingDown{Interrupted: interrupted})
 	}
 	if g.readExceptions(text, isError) {

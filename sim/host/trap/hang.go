@@ -44,7 +44,7 @@ func (g *Guest) askForStacks(selected runtimes) bool {
 	if !g.alive || g.host.ended() {
 		return false
 	}
-	if g.noteStall(); selected != exiting && !g.config.Rules.NoConnectionCensus {
+	if g.noteStall(); selected != exiting {
 		all := g.host.connections()
 		g.machine.Record.Do(record.Fact{Kind: history.ConnectionsListed, Guest: &history.Guest{Connections: all[:min(len(all), maxConnections)]}})
 	}
@@ -154,7 +154,6 @@ func (g *Guest) placeHang(hang *history.ProcessFailure, dump *lines.Dump) {
 		hang.Message += ", and the JVM has found a deadlock of the threads " + strings.Join(names, ", ")
 	}
 	switch {
-	case g.config.Rules.FewerFrames:
 	case deadlock != nil:
 		hang.Deadlock, hang.Caller = true, slices.Min(callers)
 	case main != nil && !strings.HasSuffix(hang.Place, main.Caller()):

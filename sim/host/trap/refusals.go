@@ -160,7 +160,7 @@ func (g *Guest) refused(r refusal) {
 
 // blame sets the refusal from which a failure follows, if there is one.
 func (g *Guest) blame(f *history.ProcessFailure) {
-	if g.config.Rules.RefusalsExplainAll || f.Kind != history.Crashed && f.Kind != history.DeclaredFailure {
+	if f.Kind != history.Crashed && f.Kind != history.DeclaredFailure {
 		return
 	}
 	if r := g.refusals.causeOf(*f, &g.output, g.kernel.Now()); r != nil {

@@ -135,7 +135,7 @@ func (g *Guest) WrittenFiles() (files []string) {
 
 // UnsyncedRename is fs.Disk.UnsyncedRename for the guest's disk, if it has one.
 func (g *Guest) UnsyncedRename() string {
-	if g.storage.disk == nil || g.config.Rules.RenamesUnnoticed {
+	if g.storage.disk == nil {
 		return ""
 	}
 	return g.storage.disk.UnsyncedRename()

@@ -43,7 +43,7 @@ func (t printingThread) JavaStack() []history.Site {
 // watchesFutures is true for one JVM of a host at most. The runs from a snapshot share the code of the probes, and must agree on it.
 func (t *thread) watchesFutures() bool {
 	h, p := t.host, t.process
-	return p == h.first && p.isJava() && !h.rules.UnjudgedEndings && h.guest.step == nil && h.guest.runsUsersCode()
+	return p == h.first && p.isJava() && !h.rules.FuturesUnwatched && h.guest.step == nil && h.guest.runsUsersCode()
 }
 
 // searchFutures is called for each system call. An executor starts or wakes a thread before its first task runs.
