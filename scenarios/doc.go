@@ -11,5 +11,5 @@
 // implementations; workloads; history; checkers and its parts; history/recorded, sim/host/view. Only the files named for ZooKeeper
 // import node, wire or client, and scenario.go for the type of a field.
 //
-// Start reading at: Scenario, then Scenario.Draw and Run.
+// Start reading at: Scenario, then Scenario.Draw and Run. Both work on a binding: the scenario together with one plan.
 package scenarios

@@ -155,8 +155,8 @@ func (p *Plan) rules() engine.Rules {
 }
 
 // awaitsServers reports whether the run goes on after the faults while a server waits for a lock that has no holder.
-func (kind systemKind) awaitsServers(p *Plan) bool {
-	return p.AwaitProgress && p.GuestServers && !p.rules().ServersAwaitNoLocks && kind.commands
+func (b *binding) awaitsServers() bool {
+	return b.plan.AwaitProgress && b.plan.GuestServers && !b.rules.ServersAwaitNoLocks && b.kind.commands
 }
 
 // startDate returns what the wall clocks of guests show when the run begins.

@@ -26,21 +26,36 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 	if first := s.FirstPlan; first != nil {
 		return first(seed)
 	}
-	return s.drawFirst(planner.Try{Run: planner.Run{Seed: seed}})
+	return s.drawFirst(planner.Try{Run: planner.Run{Seed: seed}}).plan
 }
 
 // draw draws a plan for an engine. Apart from its faults, it is the plan that the engine itself drew, because the class
 // archives of stored plans are trained on such a plan.
-func (s *Scenario) draw(seed uint64, engine int, faults func(*patterns.System, uint64) patterns.Drawn) *Plan {
-	return s.drawWith(seed, engine, func(s *Scenario, kind systemKind, p *Plan) patterns.Drawn {
-		return faults(s.forPatterns(kind, p, seed), seed)
-	})
+func (s *Scenario) draw(seed uint64, engine int, faults func(*draft) patterns.Drawn) *draft {
+	key := rng.New(seed).Of(s.Name)
+	p := s.newPlan(key, seed, engine)
+	d := s.draft(p)
+	shared := d.settingsKey(seed)
+	if len(s.Workloads) > 0 {
+		d.drawWorkload(key.Of("workload"), shared.Of("workload"))
+		d = s.draft(p) // the workload adapts the scenario that draws the rest
+	}
+	d.drawSettings(key, shared)
+	d.setStartup()
+	d.setFaults(faults(d))
+	if s.isThorough() {
+		d.addThoroughSettings()
+	}
+	if s.System != nil && slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return c.Kind == fault.SlowThread }) {
+		p.Packages = s.System.Packages
+	}
+	d.drawRoot(shared)
+	return d
 }
 
-// drawWith gives faults the plan, and the scenario as the plan's workload has adapted it.
-func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, systemKind, *Plan) patterns.Drawn) *Plan {
+// newPlan returns the part of a plan that the scenario states, and its timing seed.
+func (s *Scenario) newPlan(key rng.Key, seed uint64, engine int) *Plan {
 	kind := s.systemKind()
-	key := rng.New(seed).Of(s.Name)
 	p := &Plan{
 		Version: PlanVersion, Scenario: s.Name, Seed: strconv.FormatUint(seed, 10), Noise: noise(key.Of("noise").Uint64()),
 		Servers: s.Servers, Observers: s.Observers, Spares: s.Spares, Clients: s.Clients, Duration: clock.Span(s.Duration), Session: clock.Span(s.Session),
@@ -63,10 +78,12 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 	// A program that runs out of operations stops by itself.
 	p.AwaitProgress = (kind.guestClients || p.GuestServers && kind.commands) && s.Ops == nil
 	p.AwaitProgress = p.AwaitProgress || s.System.ReadyWorkload() != nil // its other roles may use a lock
-	shared := s.settingsKey(kind, seed, p)
-	if adapted := s.drawWorkload(key.Of("workload"), shared.Of("workload"), p); adapted != s {
-		s, kind = adapted, adapted.systemKind()
-	}
+	return p
+}
+
+// drawSettings draws the knobs, modes and operations. What the plans of one root must share comes from that key.
+func (d *draft) drawSettings(key, shared rng.Key) {
+	s, p := d.scenario, d.plan
 	if key.Of("mixed").Chance(1, 2) {
 		p.Mixed = mixedSegments
 	}
@@ -91,25 +108,15 @@ func (s *Scenario) drawWith(seed uint64, engine int, faults func(*Scenario, syst
 	if s.unknownGuests {
 		p.drawForUnknownGuests(key.Of("guests"))
 	}
-	if s.observedEnsemble(p) > 0 {
+	if d.observedEnsemble() > 0 {
 		p.Knobs.drawContainerCheck(shared)
 	}
-	if kind.commands && slices.Contains(s.Faults.Kinds, fault.Rot) { // the user has asked for damaged disks
+	if d.kind.commands && slices.Contains(s.Faults.Kinds, fault.Rot) { // the user has asked for damaged disks
 		p.Knobs.UnorderedAppends = key.Of("unordered appends").Chance(1, 2)
 	}
-	if s.Settings.Has(settings.Moves) && kind.commands { // the connect string of a real process cannot change while it runs
+	if s.Settings.Has(settings.Moves) && d.kind.commands { // the connect string of a real process cannot change while it runs
 		p.Knobs.HostNames = s.whyNoHostNames() == ""
 	}
-	s.setStartup(p)
-	s.setFaults(p, faults(s, kind, p))
-	if s.isThorough() {
-		s.addThoroughSettings(p)
-	}
-	if s.System != nil && slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return c.Kind == fault.SlowThread }) {
-		p.Packages = s.System.Packages
-	}
-	s.drawRoot(kind, p, shared)
-	return p
 }
 
 // MenuFor is what the faults of a plan are drawn from: the scenario's menu, with a mark at each operation.
@@ -166,10 +173,11 @@ func (k *Knobs) drawContainerCheck(key rng.Key) {
 }
 
 // setStartup records how the programs of a scenario file are brought up and driven.
-func (s *Scenario) setStartup(p *Plan) {
+func (d *draft) setStartup() {
+	s, p := d.scenario, d.plan
 	if s.System.ReadyWorkload() != nil {
 		p.Driven = driver.DefaultOptions()
-		if s.gainsFromWarmUp(p) {
+		if d.gainsFromWarmUp() {
 			p.Driven.WarmUpWrites = warmUpWrites
 		}
 	}
@@ -186,12 +194,12 @@ const (
 )
 
 // hasRoots reports whether plans share their start-up. No snapshot has goroutines, so Go functions must start after it.
-func (kind systemKind) hasRoots(p *Plan) bool {
-	if p.rules().NoRoots || !kind.guests.HasInProcess() {
-		return !p.rules().NoRoots
+func (d *draft) hasRoots() bool {
+	if d.rules.NoRoots || !d.kind.guests.HasInProcess() {
+		return !d.rules.NoRoots
 	}
-	realServers := p.GuestServers && slices.Equal(kind.servers, resolved.Kinds{resolved.RealProcess})
-	return realServers && !p.rules().NoRootsForGoClients
+	realServers := d.plan.GuestServers && slices.Equal(d.kind.servers, resolved.Kinds{resolved.RealProcess})
+	return realServers && !d.rules.NoRootsForGoClients
 }
 
 func (s *Scenario) hasVolumes() bool {
@@ -199,8 +207,9 @@ func (s *Scenario) hasVolumes() bool {
 }
 
 // settingsKey returns the key from which a plan draws what its processes start with.
-func (s *Scenario) settingsKey(kind systemKind, seed uint64, p *Plan) rng.Key {
-	if !kind.hasRoots(p) {
+func (d *draft) settingsKey(seed uint64) rng.Key {
+	s := d.scenario
+	if !d.hasRoots() {
 		return rng.New(seed).Of(s.Name)
 	}
 	seeds := uint64(defaults.SeedsPerRoot)
@@ -211,7 +220,8 @@ func (s *Scenario) settingsKey(kind systemKind, seed uint64, p *Plan) rng.Key {
 }
 
 // drawRoot is called when the plan has its faults. One with a fault during the start-up has nothing to share.
-func (s *Scenario) drawRoot(kind systemKind, p *Plan, key rng.Key) {
+func (d *draft) drawRoot(key rng.Key) {
+	s, p := d.scenario, d.plan
 	early := func(c fault.Clause) bool { // other triggers need a client that has connected
 		if c.Kind == fault.SlowThread { // it begins where the shared start-up ends
 			return patterns.DelaysStartup(c)
@@ -221,21 +231,21 @@ func (s *Scenario) drawRoot(kind systemKind, p *Plan, key rng.Key) {
 		}
 		return s.hasSteps() || c.At <= clock.Span(resolved.WarmUp) && (!c.Waits() || p.GuestServers && c.AtCrashPoint())
 	}
-	if !kind.hasRoots(p) || !p.FromReady && slices.ContainsFunc(p.Faults, early) {
+	if !d.hasRoots() || !p.FromReady && slices.ContainsFunc(p.Faults, early) {
 		return
 	}
-	if s.startsServersLate(p) { // that start-up differs from the one of the cluster's plans
+	if d.startsServersLate() { // that start-up differs from the one of the cluster's plans
 		key = key.Of("late servers")
 	}
 	p.Root = &resolved.Root{Noise: key.Of("noise").Uint64()}
 	if key.Of("mixed").Chance(1, 2) {
 		p.Root.Mixed = mixedSegments
 	}
-	p.Root.FixedBoots = kind.apache != nil
+	p.Root.FixedBoots = d.kind.apache != nil
 	// Operations are the plan's own from the first, and clients can race on a volume without connecting.
-	startsGuests := kind.guestClients || s.startsServersLate(p)
+	startsGuests := d.kind.guestClients || d.startsServersLate()
 	startsAlike := s.Ops == nil || s.HasGoProcesses() // those get their operations after the snapshot
-	if startsGuests && startsAlike && len(s.Workloads) == 0 && !s.hasVolumes() && !kind.guests.HasInProcess() {
+	if startsGuests && startsAlike && len(s.Workloads) == 0 && !s.hasVolumes() && !d.kind.guests.HasInProcess() {
 		p.Root.Clients = clock.Span(clientStartup)
 	}
 }

@@ -13,17 +13,18 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// forPatterns describes the scenario to the table of fault patterns, for one of its plans.
-func (s *Scenario) forPatterns(kind systemKind, p *Plan, seed uint64) *patterns.System {
-	system := s.describe(s.storySystem(seed), p)
+// forPatterns describes the scenario to the table of fault patterns.
+func (d *draft) forPatterns(seed uint64) *patterns.System {
+	s, p := d.scenario, d.plan
+	system := d.describe(s.storySystem(seed))
 	system.Menu, system.PlanMenu = s.Faults, s.MenuFor(p)
 	system.Servers, system.Clients, system.Roles = s.Servers, s.Clients, s.targetRoles()
-	system.GuestServers, system.GuestClients = p.GuestServers, kind.guestClients
+	system.GuestServers, system.GuestClients = p.GuestServers, d.kind.guestClients
 	system.Serves = s.service().traits().Serves
 	system.UnknownTimeouts = s.unknownGuests
 	system.Defaults, system.HealsQuorum = s.Production, s.Core
-	system.ControlledServers = kind.servers.Controlled()
-	if s.detailed && !s.frames && len(kind.guests) == 0 {
+	system.ControlledServers = d.kind.servers.Controlled()
+	if s.detailed && !s.frames && len(d.kind.guests) == 0 {
 		system.RecipeCalls = p.Ops
 	}
 	if s.troubles != nil {
@@ -42,16 +43,17 @@ func (s *Scenario) forPatterns(kind systemKind, p *Plan, seed uint64) *patterns.
 }
 
 // describe adds to a description what holds whichever servers the faults are for.
-func (s *Scenario) describe(system *patterns.System, p *Plan) *patterns.System {
+func (d *draft) describe(system *patterns.System) *patterns.System {
+	s, p := d.scenario, d.plan
 	system.Gate, system.Usual, system.Settle = s.gate(), s.Duration, s.Settle
-	system.UsesZooKeeper, system.Writer = s.aimsAtRequests(p), len(s.GuestChecks.Writes) > 0
+	system.UsesZooKeeper, system.Writer = d.aimsAtRequests(), len(s.GuestChecks.Writes) > 0
 	asked := s.Settings
 	system.Thorough, system.Threads = asked.Has(settings.Thorough), asked.Has(settings.Threads)
 	system.PausesClients = asked.Has(settings.Pauses) && !p.GuestServers
 	system.KillsClients = asked.Has(settings.Kills) && !p.GuestServers
 	system.LostReplies = s.losesReplies()
 	if system.Threads || system.Thorough {
-		system.Threaded = s.threadedHosts(p)
+		system.Threaded = d.threadedHosts()
 		system.EndlessStartup = p.hasNoService() && !slices.ContainsFunc(s.Roles, Role.marksItsTest)
 	}
 	return system
@@ -83,9 +85,10 @@ func (s *Scenario) targetRoles() (all []patterns.Role) {
 }
 
 // setFaults gives a new plan the faults that the patterns have drawn, as far as they are allowed.
-func (s *Scenario) setFaults(p *Plan, drawn patterns.Drawn) {
+func (d *draft) setFaults(drawn patterns.Drawn) {
+	s, p := d.scenario, d.plan
 	// Fix may adapt the operations to the faults, so it must not see those that the gate removes.
-	gate := s.gateFor(p)
+	gate := d.gate()
 	if s.unknownGuests {
 		gate.Contract = &patterns.Contract{Usual: s.Duration, Menu: s.Faults}
 		gate.Contract.Menu.Session = max(s.Faults.Session, time.Duration(p.Session))
@@ -100,8 +103,9 @@ func (s *Scenario) setFaults(p *Plan, drawn patterns.Drawn) {
 	p.lengthenTo(drawn.Duration)
 	if s.Fix != nil {
 		s.Fix(p)
+		d.rules = p.rules() // it may have changed the engine
 	}
-	s.Restrict(p)
+	d.restrict()
 	p.lengthenTo(p.Duration + patterns.IdleTime(p.Faults))
 }
 
@@ -109,19 +113,22 @@ func (p *Plan) lengthenTo(duration clock.Span) {
 	p.Duration = max(p.Duration, min(duration, maxDuration))
 }
 
-// Restrict makes the faults of a drawn plan obey the scenario: its list of kinds, Without, its spared roles and LimitRestarts.
+// Restrict makes the faults of a drawn plan obey the scenario: its list of kinds, Without, its spared roles, and the limit of restarts.
 // Draw ends with it. Code that then adds or changes faults, such as a search strategy, must call it again.
-func (s *Scenario) Restrict(p *Plan) {
-	s.restrictAim(p)
-	gate := s.forPlan(p).gateFor(p)
+func (s *Scenario) Restrict(p *Plan) { s.draft(p).restrict() }
+
+func (d *draft) restrict() {
+	p := d.plan
+	d.restrictAim()
+	gate := d.gate()
 	p.Faults = gate.Pass(p.Noise[0].Key, p.Faults)
 	if p.Lasting != nil {
 		p.Lasting = gate.Pass(p.Noise[0].Key, p.Lasting)
 	}
-	if s.systemKind().apache != nil || p.AimsAtZooKeeper && s.service().Server == nil {
+	if d.kind.apache != nil || p.AimsAtZooKeeper && d.scenario.service().Server == nil {
 		p.Faults = slices.DeleteFunc(p.Faults, needsBuiltInServers)
 	}
-	s.LimitRestarts(p)
+	d.limitRestarts()
 }
 
 func (s *Scenario) gate() patterns.Gate {

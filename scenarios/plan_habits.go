@@ -26,8 +26,9 @@ func LacksHabits(s *Scenario) bool {
 
 // mayAwaitHabits reports whether a seed may repeat a plan with a wait for the habits. The plan must have faults, and leave a
 // whole system when they end.
-func (s *Scenario) mayAwaitHabits(p *Plan) bool {
-	if s.Settings.Strict < warnings.Level2 || !s.mayHaveHabits() || p.Beyond || len(p.Lasting) > 0 {
+func (b *binding) mayAwaitHabits() bool {
+	p := b.plan
+	if b.scenario.Settings.Strict < warnings.Level2 || !b.scenario.mayHaveHabits() || p.Beyond || len(p.Lasting) > 0 {
 		return false
 	}
 	lasts := func(c fault.Clause) bool { return c.Kind == fault.QuietEnd || losesData(c) }
@@ -37,7 +38,7 @@ func (s *Scenario) mayAwaitHabits(p *Plan) bool {
 // drawForHabits draws the plan that shows the habits, or the one that waits for them.
 func (s *Scenario) drawForHabits(t planner.Try) *Plan {
 	if t.OfRoot {
-		p := s.drawFor(t, false, func(*patterns.System) patterns.Drawn { return patterns.Drawn{} })
+		p := s.drawFor(t, false, func(*patterns.System) patterns.Drawn { return patterns.Drawn{} }).plan
 		p.Faults, p.Lasting = []fault.Clause{}, nil // Scenario.Fix may have added some
 		p.Habits = &habits.Wait{LearnUntil: clock.Span(habits.UsualLearning)}
 		return p
@@ -55,20 +56,20 @@ func (s *Scenario) drawForHabits(t planner.Try) *Plan {
 func (p *Plan) awaitsHabits() bool { return p.Habits != nil && len(p.Habits.For) > 0 }
 
 // clientRoles returns the name of each client's role.
-func (s *Scenario) clientRoles(p *Plan) habits.Roles {
+func (b *binding) clientRoles() habits.Roles {
 	roles := habits.Roles{}
-	for client := 1; client <= p.Clients; client++ {
-		role, _ := roleOf(s.Roles, client)
+	for client := 1; client <= b.plan.Clients; client++ {
+		role, _ := roleOf(b.scenario.Roles, client)
 		roles[client] = role.Name
 	}
 	return roles
 }
 
-func (s *Scenario) habitCheckers(p *Plan) []checkers.Checker {
-	if !p.awaitsHabits() {
+func (b *binding) habitCheckers() []checkers.Checker {
+	if !b.plan.awaitsHabits() {
 		return nil
 	}
-	return []checkers.Checker{habits.Checker(p.Habits.For, s.clientRoles(p))}
+	return []checkers.Checker{habits.Checker(b.plan.Habits.For, b.clientRoles())}
 }
 
 // weakenedHabits is empty for a plan that has lost clients in shrinking, since its habits count those too.
@@ -76,5 +77,5 @@ func (set *CheckerSet) weakenedHabits(log *history.Log) []history.Warning {
 	if !set.plan.awaitsHabits() || len(set.plan.Idle) > 0 {
 		return nil
 	}
-	return habits.Weakened(log, set.plan.Habits.For, set.scenario.clientRoles(set.plan))
+	return habits.Weakened(log, set.plan.Habits.For, set.clientRoles())
 }

@@ -30,14 +30,15 @@ type Terms struct {
 
 // TermsOf returns the terms of a plan.
 func TermsOf(s *Scenario, p *Plan) Terms {
-	s = s.forPlan(p)
+	b := s.bind(p)
+	s = b.scenario
 	seed, _ := strconv.ParseUint(p.Seed, 10, 64) // any seed will do for a plan that was written by hand
 	return Terms{
 		Duration: s.Duration, Faults: s.Faults, Gate: s.gate(), Ensemble: s.System.Ensemble(),
 		HasGuests:       s.HasGuests(),
 		MustFinish:      slices.ContainsFunc(s.Roles, func(r Role) bool { return r.Command != nil && p.mustFinish(r) }),
 		DrawsModes:      s.Modes,
-		DrawsExpiries:   s.Production && s.unknownGuests && !p.GuestServers && s.aimsAtRequests(p),
+		DrawsExpiries:   s.Production && s.unknownGuests && !p.GuestServers && b.aimsAtRequests(),
 		DrawsAtEnsemble: s.sharesSeeds(1),
 		scenario:        s, seed: seed,
 	}

@@ -9,9 +9,10 @@ import (
 )
 
 // threadedHosts returns the hosts of the user's programs whose threads can be delayed, as patterns name them.
-func (s *Scenario) threadedHosts(p *Plan) (all []fault.Who) {
-	if p.AimsAtZooKeeper {
-		for i, process := range s.ensembleUsers(p) {
+func (d *draft) threadedHosts() (all []fault.Who) {
+	s := d.scenario
+	if d.plan.AimsAtZooKeeper {
+		for i, process := range d.ensembleUsers() {
 			if s.hasThreads(fault.Client(process)) {
 				all = append(all, fault.Client(i+1))
 			}

@@ -47,35 +47,38 @@ func OutlineOf(s *Scenario, p *Plan) planner.Outline {
 	if p == nil {
 		return planner.Outline{}
 	}
+	b := s.bind(p)
 	atClass := func(c fault.Clause) bool { return patterns.IsDrawn(c) && caveats.IsNumbered(c.Request) }
-	atTriggers := s.aimsTriggers(p) && s.aimWorld(p).DependsOnPrograms(p.Faults) || slices.ContainsFunc(p.Faults, aimsAtActivity)
+	atTriggers := b.aimsTriggers() && b.aimWorld().DependsOnPrograms(p.Faults) || slices.ContainsFunc(p.Faults, aimsAtActivity)
 	return planner.Outline{
 		Exists: true, AtEnsemble: p.AimsAtZooKeeper, AtClasses: slices.ContainsFunc(p.Faults, atClass),
 		AtRecovery:               slices.ContainsFunc(p.Faults, patterns.AimsAtRecovery),
 		AtTriggers:               atTriggers || slices.ContainsFunc(p.Faults, lostreply.IsFault),
-		ClientsFollowLateServers: s.startsServersLate(p) && s.systemKind().guestClients, MayBranchWarm: s.mayBranchWarm(p),
+		ClientsFollowLateServers: b.startsServersLate() && b.kind.guestClients, MayBranchWarm: b.mayBranchWarm(),
 	}
 }
 
-func (s *Scenario) drawTry(t planner.Try) (p *Plan) {
+func (s *Scenario) drawTry(t planner.Try) *Plan {
+	var d *draft
 	switch {
 	case t.Pattern == planner.Habits:
 		return s.drawForHabits(t)
 	case t.OfRoot:
-		p = s.drawObserving(t)
+		d = s.drawObserving(t)
 	case t.Pattern == "":
-		p = s.drawFirst(t)
+		d = s.drawFirst(t)
 	default:
-		p = s.drawAlone(t)
+		d = s.drawAlone(t)
 	}
-	if p != nil {
-		s.Aim(p, t.Aim)
-		s.branchWarm(p, t.Pattern, t.Root)
+	if d == nil {
+		return nil
 	}
-	return p
+	d.aim(t.Aim)
+	d.branchWarm(t.Pattern, t.Root)
+	return d.plan
 }
 
-func (s *Scenario) drawFirst(t planner.Try) *Plan {
+func (s *Scenario) drawFirst(t planner.Try) *draft {
 	turn, ofEnsemble := t.Seed, false
 	if s.sharesSeeds(t.Seed) {
 		turn, ofEnsemble = patterns.ShareSeed(t.Seed)
@@ -83,14 +86,15 @@ func (s *Scenario) drawFirst(t planner.Try) *Plan {
 	return s.drawFor(t, ofEnsemble, func(system *patterns.System) patterns.Drawn { return system.Draw(turn) })
 }
 
-func (s *Scenario) drawAlone(t planner.Try) *Plan {
+func (s *Scenario) drawAlone(t planner.Try) *draft {
 	ofEnsemble, kind := s.Production && s.sharesSeeds(t.Seed), s.systemKind()
 	// Most tries have no turn, and it is cheaper to learn that without their plans.
 	sketch := &Plan{Servers: s.Servers, Session: clock.Span(s.Session), GuestServers: kind.guestServers, Engine: Engine}
-	if !s.systemFor(sketch, kind, t.Seed, ofEnsemble).Due(t.Seed, t.Pattern) {
+	if !s.draft(sketch).systemFor(t.Seed, ofEnsemble).Due(t.Seed, t.Pattern) {
 		return nil
 	}
-	p := s.drawFor(t, ofEnsemble, func(system *patterns.System) patterns.Drawn { return system.DrawAlone(t.Seed, t.Pattern) })
+	d := s.drawFor(t, ofEnsemble, func(system *patterns.System) patterns.Drawn { return system.DrawAlone(t.Seed, t.Pattern) })
+	p := d.plan
 	// The gate does not know which kills and pauses the Story allows.
 	if slices.ContainsFunc(p.Faults, patterns.IsBesideStory) && s.narrowsRequests() {
 		p.Faults = slices.DeleteFunc(p.Faults, patterns.IsBesideStory)
@@ -98,56 +102,60 @@ func (s *Scenario) drawAlone(t planner.Try) *Plan {
 	if !patterns.Tests(t.Pattern, p.Faults) {
 		return nil
 	}
-	return p
+	return d
 }
 
-func (s *Scenario) drawObserving(t planner.Try) *Plan {
-	p := s.drawFor(t, t.OfEnsemble, func(system *patterns.System) patterns.Drawn { return system.DrawObserving(t.Seed, t.Pattern) })
-	if t.Pattern != "" && !slices.ContainsFunc(p.Faults, patterns.IsDrawn) {
+func (s *Scenario) drawObserving(t planner.Try) *draft {
+	d := s.drawFor(t, t.OfEnsemble, func(system *patterns.System) patterns.Drawn { return system.DrawObserving(t.Seed, t.Pattern) })
+	if t.Pattern != "" && !slices.ContainsFunc(d.plan.Faults, patterns.IsDrawn) {
 		return nil
 	}
-	return p
+	return d
 }
 
 // drawFor draws a plan whose faults are for the scenario's own service, or for the ZooKeeper beside that.
-func (s *Scenario) drawFor(t planner.Try, ofEnsemble bool, faults func(*patterns.System) patterns.Drawn) *Plan {
-	p := s.drawWith(t.Seed, Engine, func(s *Scenario, kind systemKind, p *Plan) patterns.Drawn {
-		system := s.systemFor(p, kind, t.Seed, ofEnsemble)
-		system.Seen, p.EarlyRoles = t.Aim, s.rolesWithoutZooKeeper(t.Cluster)
+func (s *Scenario) drawFor(t planner.Try, ofEnsemble bool, faults func(*patterns.System) patterns.Drawn) *draft {
+	d := s.draw(t.Seed, Engine, func(d *draft) patterns.Drawn {
+		system := d.systemFor(t.Seed, ofEnsemble)
+		system.Seen, d.plan.EarlyRoles = t.Aim, s.rolesWithoutZooKeeper(t.Cluster)
 		return faults(system)
 	})
-	s.stateVersion(p)
-	return p
+	d.stateVersion()
+	return d
 }
 
-func (s *Scenario) systemFor(p *Plan, kind systemKind, seed uint64, ofEnsemble bool) *patterns.System {
+func (d *draft) systemFor(seed uint64, ofEnsemble bool) *patterns.System {
 	if ofEnsemble {
-		return s.aimAtEnsemble(p)
+		return d.aimAtEnsemble()
 	}
-	return s.forPatterns(kind, p, seed)
+	return d.forPatterns(seed)
 }
 
 // aimsTriggers reports whether the faults of a plan are checked against counts of triggers. Only a run shows whether real
 // processes declare a leader, take locks or use their disks. The counts are those of the scenario's own servers, after their start.
-func (s *Scenario) aimsTriggers(p *Plan) bool {
-	atStart := s.System != nil && s.System.StartupCrashes && !p.FromReady
-	return s.HasGuests() && !s.HasInProcessGuests() && !atStart && !p.AimsAtZooKeeper
+func (b *binding) aimsTriggers() bool {
+	s := b.scenario
+	atStart := s.System != nil && s.System.StartupCrashes && !b.plan.FromReady
+	return s.HasGuests() && !s.HasInProcessGuests() && !atStart && !b.plan.AimsAtZooKeeper
 }
 
 // Aim changes the faults whose target or trigger the programs do not have. Seen may be nil.
-func (s *Scenario) Aim(p *Plan, seen *patterns.Observation) {
-	if seen != nil && seen.Activity != nil && slices.ContainsFunc(p.Faults, aimsAtActivity) && !s.narrowsRequests() {
-		s.aimAtActivity(p, *seen.Activity)
+func (s *Scenario) Aim(p *Plan, seen *patterns.Observation) { s.draft(p).aim(seen) }
+
+func (d *draft) aim(seen *patterns.Observation) {
+	p := d.plan
+	if seen != nil && seen.Activity != nil && slices.ContainsFunc(p.Faults, aimsAtActivity) && !d.scenario.narrowsRequests() {
+		d.aimAtActivity(*seen.Activity)
 	}
-	if !s.aimsTriggers(p) {
+	if !d.aimsTriggers() {
 		return
 	}
-	w := s.aimWorld(p)
+	w := d.aimWorld()
 	if seen != nil {
 		w.Counts = aim.CountsOf(seen.Triggers)
 	}
 	p.Faults = w.Aim(p.Faults, p.Noise[0].Key)
-	s.Restrict(p)
+	d.restrict()
 }
 
 // aimsAtActivity reports whether a fault is one that the test has asked for, and that is aimed at what the clients do.
@@ -155,7 +163,8 @@ func aimsAtActivity(c fault.Clause) bool {
 	return patterns.IsOfStory(c) && aim.IsOfClient(c)
 }
 
-func (s *Scenario) aimAtActivity(p *Plan, seen aim.Activity) {
+func (d *draft) aimAtActivity(seen aim.Activity) {
+	s, p := d.scenario, d.plan
 	w := aim.Clients{Activity: seen, Count: p.Clients, From: clock.Span(s.Faults.From), Usual: clock.Span(s.Duration)}
 	w.SomeAreSpared = s.gate().Exposed != nil
 	if s.Faults.From > s.Duration/20 { // later than by default, so the test keeps faults away from its start
@@ -163,10 +172,11 @@ func (s *Scenario) aimAtActivity(p *Plan, seen aim.Activity) {
 	}
 	p.Faults = w.Aim(p.Faults, aimsAtActivity, p.Noise[0].Key)
 	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
-	s.Restrict(p)
+	d.restrict()
 }
 
-func (s *Scenario) aimWorld(p *Plan) aim.World {
+func (b *binding) aimWorld() aim.World {
+	s, p := b.scenario, b.plan
 	return aim.World{
 		Servers: p.Servers, Clients: p.Clients, From: s.Faults.From, Until: s.Faults.Until, Timeout: s.Session,
 		GuestServers: p.GuestServers, MayLead: s.hasLeaderPattern(),
@@ -180,17 +190,18 @@ func (s *Scenario) hasLeaderPattern() bool {
 }
 
 // observing says what the run of a plan observes.
-func (s *Scenario) observing(p *Plan, o Observer) runner.Observing {
-	observing := runner.Observing{Report: o.Report, Unguarded: o.Fully && s.aimsAtRequests(p), WarmUp: o.Fully && s.mayBranchWarm(p)}
+func (b *binding) observing(o Observer) runner.Observing {
+	s := b.scenario
+	observing := runner.Observing{Report: o.Report, Unguarded: o.Fully && b.aimsAtRequests(), WarmUp: o.Fully && b.mayBranchWarm()}
 	observing.Steps = observing.Unguarded && s.Settings.Has(settings.Thorough)
 	observing.StepsUntil = patterns.LatestStop(s.Duration)
-	observing.Resumed = !o.Fully && s.mayAwaitHabits(p)
+	observing.Resumed = !o.Fully && b.mayAwaitHabits()
 	observing.Writes = o.Fully && s.losesReplies()
 	if o.Fully && s.Story != nil && s.HasGuests() {
 		observing.ActivityStep = max(s.Duration/10, 50*time.Millisecond).Truncate(time.Millisecond)
 	}
-	if o.Fully && s.aimsTriggers(p) {
-		observing.Triggers, observing.ServersFrom = aim.Triggers(p.Servers, p.GuestServers, len(s.Roles) > 0), s.Faults.From
+	if o.Fully && b.aimsTriggers() {
+		observing.Triggers, observing.ServersFrom = aim.Triggers(b.plan.Servers, b.plan.GuestServers, len(s.Roles) > 0), s.Faults.From
 	}
 	return observing
 }

@@ -18,23 +18,25 @@ const (
 
 // gainsFromWarmUp reports whether the servers of a ready workload are JVMs, which would otherwise interpret the same code in each
 // copy of a snapshot. A scenario with other clients has no warm-up, because no fault would reach those that run during it.
-func (s *Scenario) gainsFromWarmUp(p *Plan) bool {
+func (d *draft) gainsFromWarmUp() bool {
+	s := d.scenario
 	w := s.System.ReadyWorkload()
 	if !w.MayWarmUp() || len(s.Roles) > 1 || s.System.AwaitsReport {
 		return false
 	}
 	servers := slices.DeleteFunc(s.commandsForRunner(), func(r resolved.Role) bool { return r.Name != w.Servers })
-	return len(deployment.JavaRoles(servers, p.rules())) > 0
+	return len(deployment.JavaRoles(servers, d.rules)) > 0
 }
 
 // mayBranchWarm reports whether the clients of a plan are in its snapshot, and may go on loading classes after it.
-func (s *Scenario) mayBranchWarm(p *Plan) bool {
-	return p.SharesJVMs() && s.Production && s.aimsAtRequests(p) && !p.hasNoService() && !s.startsServersLate(p)
+func (b *binding) mayBranchWarm() bool {
+	return b.plan.SharesJVMs() && b.scenario.Production && b.aimsAtRequests() && !b.plan.hasNoService() && !b.startsServersLate()
 }
 
 // branchWarm lets the plan of a pattern's own run share the warm-up of its clients, unless its faults need that time.
-func (s *Scenario) branchWarm(p *Plan, pattern string, root *patterns.Observation) {
-	if root == nil || root.Warm == 0 || time.Duration(root.Warm) > s.Faults.Until/2 || !s.mayBranchWarm(p) {
+func (d *draft) branchWarm(pattern string, root *patterns.Observation) {
+	p := d.plan
+	if root == nil || root.Warm == 0 || time.Duration(root.Warm) > d.scenario.Faults.Until/2 || !d.mayBranchWarm() {
 		return
 	}
 	if faults, ok := root.AfterWarmUp(pattern, p.Faults); ok {

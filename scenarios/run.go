@@ -79,20 +79,21 @@ func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
 	if s.HasInProcessGuests() { // a pool isolates their runs if one affects the next, so only state within a run is a mistake
 		s.properties().Forget()
 	}
-	p = o.Variation.apply(s.withSessionLimits(p))
-	v := s.forPlan(p).newView(p)
-	return run(s.forPlan(p), p, o, s.prepareArchives(p), v)
+	b := s.bind(o.Variation.apply(s.withSessionLimits(p)))
+	v := b.newView()
+	return b.run(o, b.prepareArchives(), v)
 }
 
-func run(s *Scenario, p *Plan, o Options, archives deployment.Archives, v *view.View) (out *outcome.Outcome, clean bool) {
+func (b *binding) run(o Options, archives deployment.Archives, v *view.View) (out *outcome.Outcome, clean bool) {
+	p := b.plan
 	options := runner.Options{
 		History: o.History, Trace: o.Trace, CrashPoints: o.CrashPoints, ReviveKilled: o.ReviveKilled, Until: o.Until, Look: o.Look,
 		Guest: o.Guest, KnownLoops: o.KnownLoops, Debugging: o.Debugging, Snapshots: o.Snapshots, Shared: o.Shared, Archives: archives,
-		Observing: s.observing(p, o.Observer), EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return s.newService(p, o, a) },
+		Observing: b.observing(o.Observer), EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return b.newService(o, a) },
 	}
 	options.KeepRunning = o.KeepRunning
 	options.Judged = func(out *outcome.Outcome) {
-		s.closeLedger(out) // the runner adds the warnings that depend on the verdict
+		b.scenario.closeLedger(out) // the runner adds the warnings that depend on the verdict
 		o.Questions.Cache = suspectCache(v, p, o, out)
 		if len(out.Findings()) > 0 || o.EraseData {
 			o.Questions.Logged = nil
@@ -104,31 +105,31 @@ func run(s *Scenario, p *Plan, o Options, archives deployment.Archives, v *view.
 			o.Judged(out)
 		}
 	}
-	if o.CrossCheck > 0 && s.repeats(p) {
+	if o.CrossCheck > 0 && b.repeats() {
 		options.Repeat = func() string {
-			again, _ := Run(s, p, Options{})
+			again, _ := Run(b.scenario, p, Options{})
 			return again.Digest
 		}
 	}
-	plan := p.forRunner(s)
+	plan := b.planForRunner()
 	if date := v.Date(); !date.IsZero() { // snapshots have the plan's date
 		plan.Date, options.Snapshots = date, nil
 	}
-	return runner.Run(s.forRunner(p, v), plan, options)
+	return runner.Run(b.forRunner(v), plan, options)
 }
 
 // repeatOneIn is how many runs of the general scenarios there are for each that is run twice. The plan's timing seed picks them.
 const repeatOneIn = 32
 
 // repeats reports whether a plan is run twice. A change that only depends on the order of a map breaks no other rule.
-func (s *Scenario) repeats(p *Plan) bool {
-	return len(s.Workloads) > 0 && !s.HasGuests() && p.Noise[0].Key%repeatOneIn == 1
+func (b *binding) repeats() bool {
+	return len(b.scenario.Workloads) > 0 && !b.scenario.HasGuests() && b.plan.Noise[0].Key%repeatOneIn == 1
 }
 
 // judge checks the history of a run, and completes its outcome.
 func (set *CheckerSet) judge(log *history.Log, out *outcome.Outcome, o Options) {
 	s, p := set.scenario, set.plan
-	out.Beyond, out.Processes = p.Beyond, s.processes(p)
+	out.Beyond, out.Processes = p.Beyond, set.processes()
 	notify(o.Ended)
 	run := set.check(log, out)
 	s.noteCheckersFiles(log)
@@ -137,7 +138,7 @@ func (set *CheckerSet) judge(log *history.Log, out *outcome.Outcome, o Options) 
 		set.CrossCheck(log, out, o.CrossCheck)
 	}
 	if log.End.Complete() && o.Questions != nil {
-		*o.Questions = s.questionsOf(p, log, o.Variation)
+		*o.Questions = set.questionsOf(log, o.Variation)
 	}
 	if log.End.Complete() && o.Second != nil {
 		o.Second(s, p, log, out)
@@ -146,7 +147,7 @@ func (set *CheckerSet) judge(log *history.Log, out *outcome.Outcome, o Options) 
 		monitor(out, log)
 	}
 	set.settle(log, out, run)
-	s.requireProperties(p, out)
+	set.requireProperties(out)
 	s.closeLedger(out)
 	if o.History {
 		out.Plan = p.JSON()
@@ -162,11 +163,15 @@ func notify(f func()) {
 // Recheck judges the history of a saved run of the plan again, without running anything. The saved outcome must have
 // its History. The result is that of Run with Options.CrossCheck set to 1.
 func Recheck(s *Scenario, p *Plan, saved *outcome.Outcome) *outcome.Outcome {
+	return s.bind(p).recheck(saved)
+}
+
+func (b *binding) recheck(saved *outcome.Outcome) *outcome.Outcome {
 	out, log := judge.Reopen(saved), *saved.History
 	if log.End == nil {
 		log.End = runchecks.EarlyEnd(saved)
 	}
-	set := s.CheckersFor(p)
+	set := b.checkers()
 	run := set.check(&log, &out)
 	if log.End.Complete() {
 		set.CrossCheck(&log, &out, 1)
@@ -174,8 +179,8 @@ func Recheck(s *Scenario, p *Plan, saved *outcome.Outcome) *outcome.Outcome {
 	set.settle(&log, &out, run)
 	judge.Review(&out, judge.Controls{Original: saved})
 	judge.KeepHabits(&out, judge.StoppedHabits(saved))
-	s.requireProperties(p, &out)
-	s.closeLedger(&out)
+	b.requireProperties(&out)
+	b.scenario.closeLedger(&out)
 	return &out
 }
 

@@ -6,53 +6,55 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
+	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 	"github.com/zoobreak/zoobreak/sim/host/view"
+	"github.com/zoobreak/zoobreak/workloads/driver"
 )
 
 // prepareArchives makes the archives that are missing. A run of the training plan shows which classes belong in them.
 // Those decide which system calls a JVM makes, so a stored plan needs the archives of a run with its own engine and time zone.
-func (s *Scenario) prepareArchives(p *Plan) deployment.Archives {
-	return s.findArchives(p, func(train func()) { train() })
+func (b *binding) prepareArchives() deployment.Archives {
+	return b.findArchives(func(train func()) { train() })
 }
 
 // LacksArchives reports whether the first run of a hunt has to make class-data archives.
 func LacksArchives(s *Scenario) (lacks bool) {
-	s.findArchives(s.Draw(1), func(func()) { lacks = true })
+	s.bind(s.Draw(1)).findArchives(func(func()) { lacks = true })
 	return lacks
 }
 
-func (s *Scenario) findArchives(p *Plan, ifMissing func(train func())) deployment.Archives {
-	roles := deployment.JavaRoles(s.commandsForRunner(), p.rules())
+func (b *binding) findArchives(ifMissing func(train func())) deployment.Archives {
+	rules := b.rules
+	roles := deployment.JavaRoles(b.scenario.commandsForRunner(), rules)
 	if len(roles) == 0 {
 		return deployment.Archives{}
 	}
-	s = s.withoutSources()
-	rules := p.rules()
+	s := b.general.withoutSources()
 	training := s.TrainingPlan(rules.TrainingEngine)
 	training.TimeZone = rules.TimeZone
 	if rules.LeanJVM || !rules.JVMOptionsInEnvironment {
-		training.Faults = s.trainingFaults(training)
+		training.Faults = s.bind(training).trainingFaults()
 	}
 	if rules.NoReadiness {
 		training.Engine, training.FromReady, training.Finish = 0, false, nil
 	}
-	v := s.newView(p) // an archive has the paths and the times that this plan gives its jars
+	v := b.newView() // an archive has the paths and the times that this plan gives its jars
 	return deployment.PrepareArchives(roles, v, rules, deployment.ArchiveMaker{
 		Training: fmt.Sprint(rules.Engine, string(training.Compact())),
 		Train: func(a deployment.Archives) {
-			ifMissing(func() { run(s.forPlan(training), training, Options{}, a, v) })
+			ifMissing(func() { s.bind(training).run(Options{}, a, v) })
 		},
 		DumpModule: func(a *program.Archives) {
-			ifMissing(func() { s.forPlan(training).dumpModule(a, training, v) })
+			ifMissing(func() { s.bind(training).dumpModule(a, v) })
 		},
 	})
 }
 
-func (s *Scenario) dumpModule(a *program.Archives, p *Plan, v *view.View) {
-	scenario, plan := s.forRunner(p, v), p.forRunner(s)
+func (b *binding) dumpModule(a *program.Archives, v *view.View) {
+	scenario, plan := b.forRunner(v), b.planForRunner()
 	_ = a.DumpModule(deployment.Dumper(runner.EmptyWorld(scenario, plan), scenario, plan)) // without its archive a role is only slower
 }
 
@@ -62,23 +64,43 @@ func (s *Scenario) TrainingPlan(engine int) *Plan {
 	plain.variant, plain.usualUntil = nil, 0 // earlier releases drew this plan without a test's limits
 	plain.Until, plain.Settings.LongestOutage = 0, 0
 	plain.Settings.Remove(settings.Thorough, settings.Threads, settings.Moves)
-	p := plain.draw(1, engine, func(system *patterns.System, seed uint64) patterns.Drawn {
-		return system.DrawTraining(seed, s.System != nil)
-	})
-	p.Faults, p.Lasting, p.LeanJVM, p.Driven.WarmUpWrites = nil, nil, false, 0
-	p.LocalServer = false // a saved plan needs the same classes with and without the mode lost-replies
-	p.Knobs.TCPBackoff, p.Knobs.NoZeroTails, p.Knobs.UnorderedAppends = false, false, false
-	if p.Root != nil {
-		p.Root.FixedBoots = false
+	return forTraining(plain.draw(1, engine, func(d *draft) patterns.Drawn { return d.forPatterns(1).DrawTraining(1, s.System != nil) }).plan)
+}
+
+// forTraining copies the fields that training plans have always had. It names those that stay, so that a new field of Plan,
+// Knobs, Driven or Root cannot change the archives of stored plans. Add none.
+func forTraining(p *Plan) *Plan {
+	k := p.Knobs
+	training := &Plan{
+		Version: p.Version, Scenario: p.Scenario, Service: p.Service, GuestServers: p.GuestServers, Seed: p.Seed, Noise: p.Noise,
+		Servers: p.Servers, Observers: p.Observers, Spares: p.Spares, Clients: p.Clients, Idle: p.Idle, Duration: p.Duration,
+		Session: p.Session, Date: p.Date, Mixed: p.Mixed, Modes: p.Modes, Policy: p.Policy, Workload: p.Workload, Party: p.Party,
+		Schedule: p.Schedule, Bugs: p.Bugs, Beyond: p.Beyond, DiskImage: p.DiskImage, FollowSessions: p.FollowSessions, Ops: p.Ops,
+		AwaitProgress: p.AwaitProgress, Lull: p.Lull, JudgeFailover: p.JudgeFailover, Engine: p.Engine, Architecture: p.Architecture,
+		TimeZone: p.TimeZone, FromReady: p.FromReady, DurableSetup: p.DurableSetup, Packages: p.Packages, Finish: p.Finish,
+		Properties: p.Properties,
+		Driven:     driver.Options{ValueBase: p.Driven.ValueBase, AwaitsWrite: p.Driven.AwaitsWrite, Shape: p.Driven.Shape},
+		Knobs: Knobs{
+			Window: k.Window, Retransmission: k.Retransmission, Connect: k.Connect, Sector: k.Sector, Append: k.Append,
+			SnapshotEvery: k.SnapshotEvery, CommitLog: k.CommitLog, FirstCounter: k.FirstCounter, FirstSequence: k.FirstSequence,
+			FirstVersion: k.FirstVersion, ContainerCheck: k.ContainerCheck, SendChunk: k.SendChunk, SendAhead: k.SendAhead,
+			MaxFrame: k.MaxFrame, MaxSession: k.MaxSession, MaxSessionStep: k.MaxSessionStep, SnapshotBytes: k.SnapshotBytes,
+			RollBytes: k.RollBytes, Outstanding: k.Outstanding, NeverUsed: k.NeverUsed, Turns: k.Turns, IllegalOneIn: k.IllegalOneIn,
+			MinSession: k.MinSession, HostNames: k.HostNames, StockWarnings: k.StockWarnings,
+		},
 	}
-	return p
+	if r := p.Root; r != nil {
+		training.Root = &resolved.Root{Noise: r.Noise, Mixed: r.Mixed, Clients: r.Clients}
+	}
+	return training
 }
 
 // trainingFaults make the clients lose a reply, a connection and then a session, because most runs of a hunt load the classes
 // that handle those. They are not drawn, so a change to what seeds draw leaves the archives of stored plans as they are. None
 // restarts a process, which would overwrite its list of classes.
-func (s *Scenario) trainingFaults(p *Plan) (all []fault.Clause) {
-	if !s.systemKind().guestClients || p.hasNoService() {
+func (b *binding) trainingFaults() (all []fault.Clause) {
+	p := b.plan
+	if !b.kind.guestClients || p.hasNoService() {
 		return nil
 	}
 	for _, c := range []fault.Clause{

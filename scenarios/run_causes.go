@@ -15,7 +15,7 @@ func (set *CheckerSet) relateFindings(log *history.Log, out *outcome.Outcome) {
 	if log.End == nil || !set.plan.GuestServers || len(out.Findings()) == 0 {
 		return
 	}
-	roles := set.scenario.signatureRoles(set.plan)
+	roles := set.signatureRoles()
 	roles.LinkCauses(log, out.Checks)
 	for _, c := range out.Checks {
 		for i := range c.Findings {

@@ -31,7 +31,7 @@ func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) judge.Run {
 		var checks []outcome.Check
 		checks, run.Optional = set.checkHistory(log, out)
 		set.completeSignatures(log, checks)
-		out.Checks = append(out.Checks, set.scenario.withoutUnused(checks, log)...)
+		out.Checks = append(out.Checks, set.withoutUnused(checks, log)...)
 	}
 	if log.End.Complete() && set.scenario.HasGuests() {
 		run.Suspects = silence.Suspects(log)
@@ -114,10 +114,10 @@ func (set *CheckerSet) mayLackPremise(c checkers.Checker) bool {
 // completeSignatures appends the parts that tell the causes of findings apart.
 func (set *CheckerSet) completeSignatures(log *history.Log, checks []outcome.Check) {
 	causes := log
-	if !set.plan.rules().RecoveryIsEstimated { // stored signatures may end with a later error
+	if !set.rules.RecoveryIsEstimated { // stored signatures may end with a later error
 		causes = runchecks.UntilGivenUp(log)
 	}
-	set.scenario.signatureRoles(set.plan).NameCauses(causes, checks)
+	set.signatureRoles().NameCauses(causes, checks)
 	runchecks.NameStalls(log, checks)
 	if set.scenario.service().GuestProbe != nil {
 		runchecks.NameProbeError(log, checks)

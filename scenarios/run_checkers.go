@@ -17,9 +17,7 @@ import (
 // CheckerSet is every checker that judges the runs of one plan. Each reads nothing but the history, so a saved
 // history gets the verdict of the run that recorded it.
 type CheckerSet struct {
-	scenario *Scenario
-	kind     systemKind
-	plan     *Plan
+	*binding
 
 	own     []checkers.Checker // the scenario's; one that examines nothing makes the run vacuous
 	service []checkers.Checker // the service's; one that examines nothing is left out
@@ -46,11 +44,13 @@ type CrossChecks struct {
 
 // CheckersFor decides which checkers judge a plan of the scenario. It is the only place that does. The result depends
 // on the scenario's fields and the plan, never on a name, so a copy of a scenario is judged like the original.
-func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
-	s = s.forPlan(p)
-	service, set := s.service(), &CheckerSet{scenario: s, kind: s.systemKind(), plan: p}
+func (s *Scenario) CheckersFor(p *Plan) *CheckerSet { return s.bind(p).checkers() }
+
+func (b *binding) checkers() *CheckerSet {
+	s, p := b.scenario, b.plan
+	service, set := s.service(), &CheckerSet{binding: b}
 	set.own = slices.Clone(s.Checkers)
-	for _, c := range slices.Concat(service.Checkers, s.progressCheckers(p), s.propertyCheckers(), s.guestCheckers(set.kind, p), s.replicaCheckers(set.kind)) {
+	for _, c := range slices.Concat(service.Checkers, b.progressCheckers(), s.propertyCheckers(), b.guestCheckers(), b.replicaCheckers()) {
 		if runchecks.Named(set.own, c.Name()) == nil {
 			set.service = append(set.service, c)
 		}
@@ -59,22 +59,22 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 		set.service = append(set.service, recovers) // without a probe, the servers must still be ready again
 	}
 	if s.System != nil && s.System.Check != nil {
-		set.service = append(set.service, runchecks.FinalCheck(p.rules()))
+		set.service = append(set.service, runchecks.FinalCheck(b.rules))
 	}
 	if s.unknownGuests {
 		set.service = append(set.service, optional.Tokens(), optional.Herd())
 	}
-	if s.observedEnsemble(p) > 0 {
+	if b.observedEnsemble() > 0 {
 		set.addEnsembleCheckers()
 	}
-	set.service = append(set.service, s.habitCheckers(p)...)
+	set.service = append(set.service, b.habitCheckers()...)
 	if s.Program != nil {
 		set.always = append(set.always, runchecks.Programs{})
 	}
-	if set.kind.commands {
-		set.service = append(set.service, optional.Checker{Checker: runchecks.Background(s.signatureRoles(p))})
-		set.service = append(set.service, optional.Checker{Checker: runchecks.BusyThreads(s.signatureRoles(p))})
-		set.always = append(set.always, runchecks.Processes(p.rules(), s.System.Dependencies(), s.signatureRoles(p)))
+	if b.kind.commands {
+		set.service = append(set.service, optional.Checker{Checker: runchecks.Background(b.signatureRoles())})
+		set.service = append(set.service, optional.Checker{Checker: runchecks.BusyThreads(b.signatureRoles())})
+		set.always = append(set.always, runchecks.Processes(b.rules, s.System.Dependencies(), b.signatureRoles()))
 	}
 	if service.Watch != nil {
 		set.always = append(set.always, &watchChecker{start: service.Watch, world: p.world()})
@@ -88,7 +88,7 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 	if slices.ContainsFunc(p.Faults, losesData) {
 		set.adaptToDataLoss()
 	}
-	if h := set.kind.apache; h != nil {
+	if h := b.kind.apache; h != nil {
 		h.adapt(set)
 	}
 	set.allowForKnobs()
@@ -100,19 +100,20 @@ func (s *Scenario) CheckersFor(p *Plan) *CheckerSet {
 }
 
 // guestCheckers are those that need no code in the guests.
-func (s *Scenario) guestCheckers(kind systemKind, p *Plan) []checkers.Checker {
-	if p.hasNoService() { // what an existing test leaves open is its own business
+func (b *binding) guestCheckers() []checkers.Checker {
+	s := b.scenario
+	if b.plan.hasNoService() { // what an existing test leaves open is its own business
 		return flowCheckers
 	}
 	var waiters []checkers.Checker
 	// An older plan with a ready workload does not wait for locks, so Waiters would pass without having looked.
-	if kind.awaitsServers(p) || kind.guestClients && s.System.ReadyWorkload() == nil {
+	if b.awaitsServers() || b.kind.guestClients && s.System.ReadyWorkload() == nil {
 		waiters = append(waiters, guestchecks.Waiters())
 	}
-	if kind.guestClients || p.GuestServers {
+	if b.kind.guestClients || b.plan.GuestServers {
 		waiters = append(waiters, flowCheckers...)
 	}
-	if !kind.guestClients {
+	if !b.kind.guestClients {
 		return waiters
 	}
 	all := slices.Concat([]checkers.Checker{guestchecks.Clients(), guestchecks.Declarations()}, waiters, []checkers.Checker{guestchecks.Grants()})
@@ -126,8 +127,9 @@ func (s *Scenario) guestCheckers(kind systemKind, p *Plan) []checkers.Checker {
 }
 
 // replicaCheckers compare what the user's own servers declare about their terms and states.
-func (s *Scenario) replicaCheckers(kind systemKind) []checkers.Checker {
-	if !kind.guestServers {
+func (b *binding) replicaCheckers() []checkers.Checker {
+	s := b.scenario
+	if !b.kind.guestServers {
 		return nil
 	}
 	roles := map[int]string{}
@@ -142,14 +144,15 @@ func (s *Scenario) replicaCheckers(kind systemKind) []checkers.Checker {
 
 // signatureRoles returns the roles that signatures name. Apache's servers are left out, because
 // their own checkers name causes.
-func (s *Scenario) signatureRoles(p *Plan) runchecks.Roles {
+func (b *binding) signatureRoles() runchecks.Roles {
+	p := b.plan
 	roles := runchecks.Roles{}
 	for client := 1; client <= p.Clients; client++ {
-		role, _ := roleOf(s.Roles, client)
+		role, _ := roleOf(b.scenario.Roles, client)
 		roles[client] = role.Name
 	}
 	for server := 1; p.GuestServers && server <= p.Servers; server++ {
-		role, _ := roleOf(s.service().Roles, server)
+		role, _ := roleOf(b.scenario.service().Roles, server)
 		roles[history.ServerAsClient(server)] = role.Name
 	}
 	return roles
@@ -241,8 +244,8 @@ func losesData(c fault.Clause) bool { return c.Kind.LosesData() }
 
 // withoutUnused drops the checks that a partial scenario's program gave nothing to examine, provided that the run
 // exercised the program. Otherwise they stay, and make the run vacuous.
-func (s *Scenario) withoutUnused(checks []outcome.Check, log *history.Log) []outcome.Check {
-	if !s.Partial || !s.exercisedProgram(checks, log) {
+func (b *binding) withoutUnused(checks []outcome.Check, log *history.Log) []outcome.Check {
+	if !b.scenario.Partial || !b.exercisedProgram(checks, log) {
 		return checks
 	}
 	return slices.DeleteFunc(checks, func(c outcome.Check) bool { return c.Verdict == outcome.Vacuous })
@@ -252,8 +255,8 @@ func (s *Scenario) withoutUnused(checks []outcome.Check, log *history.Log) []out
 //
 // The servers' own checkers do not count: the probe client always gives them work. Nor does a failed check of a guest,
 // which can fail by doing nothing at all; a test that accepts that finding has still tested nothing.
-func (s *Scenario) exercisedProgram(checks []outcome.Check, log *history.Log) bool {
-	guests, ofServers := s.systemKind().guestClients, append(serverCheckers(), progress.Checker(progress.Bounds{}))
+func (b *binding) exercisedProgram(checks []outcome.Check, log *history.Log) bool {
+	guests, ofServers := b.kind.guestClients, append(serverCheckers(), progress.Checker(progress.Bounds{}))
 	if guests && (slices.ContainsFunc(log.Ops, runchecks.Answered) || runchecks.ClientAssertions(log) > 0) {
 		return true
 	}
@@ -268,11 +271,12 @@ func (s *Scenario) exercisedProgram(checks []outcome.Check, log *history.Log) bo
 // requiredOps is MinOps, except that programs may check themselves and record no operation: a real process by its exit code,
 // and a Go program by t.Error. In a cluster without a probe it is then enough that a client has reached a server.
 // Without clients, servers in Go must have reached each other.
-func (s *Scenario) requiredOps(kind systemKind, log *history.Log) int {
-	if s.MinOps != 1 || !s.service().traits().Serves || kind.probe != nil {
+func (b *binding) requiredOps(log *history.Log) int {
+	s := b.scenario
+	if s.MinOps != 1 || !s.service().traits().Serves || b.kind.probe != nil {
 		return s.MinOps
 	}
-	inGo := kind.guests.HasInProcess()
+	inGo := b.kind.guests.HasInProcess()
 	isCall := func(op history.Op) bool { return op.Kind == history.Operation }
 	if inGo && (s.GuestChecks.Failed == nil || slices.ContainsFunc(log.Ops, isCall)) {
 		return 1

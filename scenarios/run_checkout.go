@@ -10,11 +10,12 @@ import (
 )
 
 // newView returns how the real processes of a plan see this machine, or nil.
-func (s *Scenario) newView(p *Plan) *view.View {
+func (b *binding) newView() *view.View {
+	s := b.scenario
 	c := view.FromEnvironment()
-	c.Others, c.Date, c.Saved = s.apacheDirs(), p.startDate(), p.Checkout
-	c.EditsKeepPath = p.rules().EditsKeepPath
-	return runner.NewView(s.commandsForRunner(), s.System, p.rules(), c)
+	c.Others, c.Date, c.Saved = s.apacheDirs(), b.plan.startDate(), b.plan.Checkout
+	c.EditsKeepPath = b.rules.EditsKeepPath
+	return runner.NewView(s.commandsForRunner(), s.System, b.rules, c)
 }
 
 func cacheWarning(cache, detail string) history.Warning {

@@ -23,12 +23,12 @@ type Questions struct {
 }
 
 // questionsOf returns those that the history of a complete run raises, before its verdict is settled.
-func (s *Scenario) questionsOf(p *Plan, log *history.Log, v Variation) (q Questions) {
-	if kind := s.systemKind(); !kind.commands || kind.guests.HasInProcess() {
+func (b *binding) questionsOf(log *history.Log, v Variation) (q Questions) {
+	if !b.kind.commands || b.kind.guests.HasInProcess() {
 		return q
 	}
-	q.Tasks, q.HasFaults = excusedTasks(log, v.Provoked), len(p.Faults) > 0
-	q.Logged, q.Strict = runchecks.LoggedErrors(log), s.Settings.Strict
+	q.Tasks, q.HasFaults = excusedTasks(log, v.Provoked), len(b.plan.Faults) > 0
+	q.Logged, q.Strict = runchecks.LoggedErrors(log), b.scenario.Settings.Strict
 	return q
 }
 

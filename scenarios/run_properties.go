@@ -27,11 +27,11 @@ func (s *Scenario) properties() properties.Set {
 func (p *Plan) PromisesProgress() bool { return !p.Beyond && len(p.Lasting) == 0 && len(p.Idle) == 0 }
 
 // awaitedProperties returns nil if the plan promises no progress.
-func (s *Scenario) awaitedProperties(p *Plan) *properties.Set {
-	if !p.PromisesProgress() {
+func (b *binding) awaitedProperties() *properties.Set {
+	if !b.plan.PromisesProgress() {
 		return nil
 	}
-	set := s.properties()
+	set := b.scenario.properties()
 	return &set
 }
 

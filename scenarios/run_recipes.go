@@ -18,7 +18,8 @@ var flowCheckers = []checkers.Checker{
 
 // countRecipes returns what a user's programs declared in a run, with the properties that its outcome has counted.
 // It is nil for built-in programs, and for a cluster that declares no recipe, since its test is about something else.
-func (s *Scenario) countRecipes(log *history.Log, out *outcome.Outcome) *recorded.Recipes {
+func (b *binding) countRecipes(log *history.Log, out *outcome.Outcome) *recorded.Recipes {
+	s := b.scenario
 	if !s.unknownGuests {
 		return out.Recipes
 	}

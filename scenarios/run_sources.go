@@ -83,8 +83,8 @@ func MissingProperties(s *Scenario, p *Plan) string {
 }
 
 // requireProperties takes the verdict from a run whose properties were not all checked.
-func (s *Scenario) requireProperties(p *Plan, out *outcome.Outcome) {
-	if err := s.brokenSource(); err != nil {
+func (b *binding) requireProperties(out *outcome.Outcome) {
+	if err := b.scenario.brokenSource(); err != nil {
 		for i := range out.Checks {
 			if c := &out.Checks[i]; recorded.IsPropertyRule(c.Name) {
 				c.Verdict, c.Reason, c.Examined = outcome.Unknown, err.What(), 0
@@ -93,7 +93,7 @@ func (s *Scenario) requireProperties(p *Plan, out *outcome.Outcome) {
 		out.Verdict, out.Reason, out.Setup = outcome.Unknown, err.What(), err
 		return
 	}
-	missing := MissingProperties(s, p)
+	missing := MissingProperties(b.scenario, b.plan)
 	if missing == "" {
 		return
 	}

@@ -21,7 +21,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.
 	if log.End != nil {
 		out.Setup, out.DiedAtStart, out.NothingReadBack = log.End.Setup, log.End.DiedAtStart, log.End.NothingReadBack
 		out.Warn(log.End.Warnings...)
-		out.Warn(set.scenario.signatureRoles(set.plan).RestartNotes(log)...)
+		out.Warn(set.signatureRoles().RestartNotes(log)...)
 		runchecks.WarnOfLostFiles(log, out)
 		if set.kind.commands && !set.kind.guestServers && !set.plan.hasNoService() {
 			out.Warn(runchecks.EnsembleUnused(log.Facts)...)
@@ -33,11 +33,11 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.
 	}
 	out.Warn(set.weakenedHabits(log)...)
 	set.relateFindings(log, out)
-	out.Recipes = set.scenario.countRecipes(log, out)
+	out.Recipes = set.countRecipes(log, out)
 	if out.Recipes != nil {
 		out.Recipes.Excused = recorded.ListOf(judge.Excuses(out.Ledger...))
 	}
-	out.Settle(set.scenario.requiredOps(set.kind, log))
+	out.Settle(set.requiredOps(log))
 	set.allowForNoDelay(log, out)
 	set.requireCompletion(out)
 	set.requireLoad(log.End, out)
@@ -52,7 +52,7 @@ func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	run.Seed, run.Strict = p.Seed, s.Settings.Strict
 	run.Checkers, run.NeedData = set.All(), set.needData
 	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands || s.HasGoProcesses()
-	run.Tests = set.scenario.testClients(set.plan)
+	run.Tests = set.testClients()
 	run.Beyond, run.Lasting = p.Beyond, len(p.Lasting) > 0
 	run.BrokenChecker = s.brokenSource() != nil
 	run.ReusedVersion, run.NarrowWindow = set.byReusedVersion(log), set.byNarrowWindow()

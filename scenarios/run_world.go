@@ -19,53 +19,53 @@ import (
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
-// forRunner resolves the scenario for one plan.
-func (s *Scenario) forRunner(p *Plan, v *view.View) *resolved.Scenario {
-	kind := s.systemKind()
+// forRunner resolves the scenario.
+func (b *binding) forRunner(v *view.View) *resolved.Scenario {
+	s, p := b.scenario, b.plan
 	service, checks := s.service(), s.GuestChecks
 	r := &resolved.Scenario{
-		Name: s.Name, Probe: service.probeRole().forRunner(), Kinds: kind.guests,
-		RoleHosts: s.roleHosts, Addresses: s.serverAddresses(p), Port: service.Port, Decode: service.Decode, Outside: s.Outside, System: s.System,
-		Startup: resolved.Startup{KnowsReadiness: s.knowsReadiness(), HasSteps: s.hasSteps(), ProbeServes: s.probeServes(p)},
-		Session: s.Session, Settle: s.Settle, Backoff: s.backoff(p), DefaultSettle: s.hasDefaultSettle(), AtEnd: s.AtEnd, AllChecks: s.Settings.AllChecks,
+		Name: s.Name, Probe: service.probeRole().forRunner(), Kinds: b.kind.guests,
+		RoleHosts: s.roleHosts, Addresses: b.serverAddresses(), Port: service.Port, Decode: service.Decode, Outside: s.Outside, System: s.System,
+		Startup: resolved.Startup{KnowsReadiness: s.knowsReadiness(), HasSteps: s.hasSteps(), ProbeServes: b.probeServes()},
+		Session: s.Session, Settle: s.Settle, Backoff: b.backoff(), DefaultSettle: s.hasDefaultSettle(), AtEnd: s.AtEnd, AllChecks: s.Settings.AllChecks,
 		GuestChecks: resolved.GuestChecks{Patience: checks.Patience, Converge: checks.Converge, Failed: checks.Failed},
 	}
 	r.GuestChecks.Strict = s.Settings.KnownDefects || s.Settings.Expect != ""
-	r.View, r.Ensemble, r.GoClients = v, s.observedEnsemble(p), s.HasGoProcesses()
-	r.Names, r.LongestSession, r.Quorum = s.serverNames(p), s.longestSession(p), s.quorum(p)
+	r.View, r.Ensemble, r.GoClients = v, b.observedEnsemble(), s.HasGoProcesses()
+	r.Names, r.LongestSession, r.Quorum = b.serverNames(), b.longestSession(), b.quorum()
 	r.Stock = resolved.Stock{Refusals: p.Knobs.StockWarnings, ShortSessions: p.Knobs.StockWarnings && p.Knobs.MinSession == 0}
-	r.Startup.ServersStartLate, r.Startup.EarlyRoles = s.startsServersLate(p), p.EarlyRoles
+	r.Startup.ServersStartLate, r.Startup.EarlyRoles = b.startsServersLate(), p.EarlyRoles
 	r.Secrets, r.Arguments = s.secrets(), s.argumentTexts()
-	r.DelayedPackages, r.Roles = p.Packages, s.clientRoles(p)
-	r.Properties = s.awaitedProperties(p)
-	r.AwaitsSilence = s.Settings.Strict >= warnings.Level2 && !p.rules().SilenceUnawaited
+	r.DelayedPackages, r.Roles = p.Packages, b.clientRoles()
+	r.Properties = b.awaitedProperties()
+	r.AwaitsSilence = s.Settings.Strict >= warnings.Level2 && !b.rules.SilenceUnawaited
 	if r.GuestChecks.Converge > 0 && !p.GuestServers { // the test has chosen it for outages of seconds
 		r.GuestChecks.Converge += 2 * r.Backoff
 	}
-	if !s.HasInProcessGuests() && !r.GoClients && !p.rules().FixedPropertyTimes {
+	if !s.HasInProcessGuests() && !r.GoClients && !b.rules.FixedPropertyTimes {
 		r.GuestChecks.LeastConverge = s.Settings.Settle
 	}
-	if r.GuestChecks.LeastConverge > 0 && !p.rules().SettleHidesExpected {
+	if r.GuestChecks.LeastConverge > 0 && !b.rules.SettleHidesExpected {
 		r.GuestChecks.Expects = s.expects
 	}
 	if !p.GuestServers { // their settle time is mostly for restarts, and the recovery time begins only after those
 		r.GuestChecks.LeastRecovery = r.GuestChecks.LeastConverge
 	}
-	r.Probe.Kind, r.Probe.Probe = kind.probe, service.GuestProbe
+	r.Probe.Kind, r.Probe.Probe = b.kind.probe, service.GuestProbe
 	for i := 1; i <= p.Servers; i++ {
 		role, instance := roleOf(service.Roles, i)
-		r.Servers = append(r.Servers, p.process(role, instance, s.serverTraits(role, p)))
+		r.Servers = append(r.Servers, p.process(role, instance, b.serverTraits(role)))
 	}
 	for i := 1; i <= p.Clients; i++ {
 		role, instance := s.clientRole(i)
-		r.Clients = append(r.Clients, p.process(role, instance, s.clientTraits(role, p)))
+		r.Clients = append(r.Clients, p.process(role, instance, b.clientTraits(role)))
 	}
 	for i := range r.Ensemble {
 		if c := r.Servers[i].Command; c != nil {
 			c.Patterns = nil // the observer of Apache's servers reports who leads
 		}
 	}
-	s.configureApacheBeside(p, r.Servers)
+	b.configureApacheBeside(r.Servers)
 	for _, w := range checks.Writes {
 		r.GuestChecks.Writes = append(r.GuestChecks.Writes, resolved.Write(w))
 	}
@@ -102,59 +102,61 @@ func (r Role) forRunner() resolved.Role {
 	return role
 }
 
-// forRunner resolves the plan for its scenario.
-func (p *Plan) forRunner(s *Scenario) *resolved.Plan {
+// planForRunner resolves the plan.
+func (b *binding) planForRunner() *resolved.Plan {
+	p := b.plan
 	return &resolved.Plan{
 		Sim: sim.Config{
 			Noise: p.Noise.intervals(), Link: sim.LocalLink, TCP: p.Knobs.tcp(), Mixed: p.Mixed, Observers: p.Observers, Spares: p.Spares,
-			Disk: simdisk.Config{Sync: sim.OrdinaryHDD, Append: p.Knobs.append(), Sector: p.Knobs.Sector}, Survives: s.service().Survives, Beyond: p.Beyond,
-			Session: time.Duration(p.Session), Duration: time.Duration(p.Duration), DiskImage: p.DiskImage, Roles: s.faultRoles(p),
+			Disk: simdisk.Config{Sync: sim.OrdinaryHDD, Append: p.Knobs.append(), Sector: p.Knobs.Sector}, Survives: b.scenario.service().Survives, Beyond: p.Beyond,
+			Session: time.Duration(p.Session), Duration: time.Duration(p.Duration), DiskImage: p.DiskImage, Roles: b.faultRoles(),
 		},
 		Seed: p.Seed, Key: p.Noise.first(), Root: p.Root, Servers: p.Servers, Clients: p.Clients, Idle: p.Idle,
 		Duration: time.Duration(p.Duration), Date: p.startDate(), Schedule: p.Schedule, Faults: p.Faults, Lasting: p.lasting(), Ops: p.Ops,
-		Rules: p.rules(), Driven: p.Driven, AwaitProgress: p.AwaitProgress, FollowSessions: p.FollowSessions, TCPBackoff: p.Knobs.TCPBackoff,
+		Rules: b.rules, Driven: p.Driven, AwaitProgress: p.AwaitProgress, FollowSessions: p.FollowSessions, TCPBackoff: p.Knobs.TCPBackoff,
 		AimsAtZooKeeper: p.AimsAtZooKeeper, Lull: p.Lull, Habits: p.Habits,
 	}
 }
 
 // newService tells the service about a new world, and starts the checkers that judge facts as they are recorded.
-func (s *Scenario) newService(p *Plan, o Options, a runner.Access) runner.Service {
-	service, set, about := s.service(), s.CheckersFor(p), p.world()
-	about.Asked, about.Log, about.Marks = o.Asked, a.World.Log, invariant.Collect(s.marks()...)
-	about.Guests, about.hasCommands = set.kind.guestClients, set.kind.commands
-	about.initial, a.World.Log.Initial, about.sweepsByKnob = s.initial, s.initialOf(p), len(s.Workloads) > 0
-	a.World.Log.ServerWaits = set.kind.awaitsServers(p)
-	a.World.Log.HoldRules = !p.rules().FewerHoldRules
-	a.World.Log.BroadWaits = p.rules().BroadWaits
-	a.World.Log.FewerStarts = p.rules().SilenceUnawaited
+func (b *binding) newService(o Options, a runner.Access) runner.Service {
+	s, p := b.scenario, b.plan
+	service, set, about := s.service(), b.checkers(), p.world()
+	about.Asked, about.Log, about.Marks = o.Asked, a.World.Log, invariant.Collect(b.marks()...)
+	about.Guests, about.hasCommands = b.kind.guestClients, b.kind.commands
+	about.initial, a.World.Log.Initial, about.sweepsByKnob = s.initial, b.initialOf(), len(s.Workloads) > 0
+	a.World.Log.ServerWaits = b.awaitsServers()
+	a.World.Log.HoldRules = !b.rules.FewerHoldRules
+	a.World.Log.BroadWaits = b.rules.BroadWaits
+	a.World.Log.FewerStarts = b.rules.SilenceUnawaited
 	if len(s.properties().OfTree) > 0 {
 		about.Guests, a.World.Log.WholeData = true, true
 	}
-	about.hasTTLNodes = about.hasCommands || set.kind.guestClients && !p.rules().NoTTLForGoGuests
-	about.answersWords = about.hasCommands && !p.rules().NoFourLetterWords
-	about.shortConf, about.hasGuestModes = p.rules().ShortConf, s.hasGuestModes(p)
+	about.hasTTLNodes = about.hasCommands || b.kind.guestClients && !b.rules.NoTTLForGoGuests
+	about.answersWords = about.hasCommands && !b.rules.NoFourLetterWords
+	about.shortConf, about.hasGuestModes = b.rules.ShortConf, b.hasGuestModes()
 	about.realTime = p.realTime
-	about.longestSession = s.longestSession(p)
+	about.longestSession = b.longestSession()
 	about.MaxSessions = p.Knobs.maxSessions(p.Servers, about.longestSession)
-	a.World.Log.Warnings = s.ignoredSettings(p)
+	a.World.Log.Warnings = b.ignoredSettings()
 	var hooks runner.Hooks = runner.NoHooks{}
 	if service.hooks != nil {
-		hooks = service.hooks.prepare(s, p, a, &about)
+		hooks = service.hooks.prepare(b, a, &about)
 	}
 	if s.System.Ensemble() > 0 {
-		service, hooks = s.withEnsemble(p, a, &about)
+		service, hooks = b.withEnsemble(a, &about)
 	}
 	set.watch(about)
 	return runner.Service{
 		Server: func(id int) sim.Boot { return service.Server(about, id) },
 		Client: func(id int, ops []workloads.Op) sim.Boot { return service.Client(about, id, ops) },
-		Probe:  service.Probe, Programs: s.programs(p, about), Hooks: hooks, LocalServer: p.localServer(),
+		Probe:  service.Probe, Programs: b.programs(about), Hooks: hooks, LocalServer: p.localServer(),
 		Judge: func(log *history.Log, out *outcome.Outcome) {
 			out.Marks = about.Marks.Counts()
 			s.System.ExcuseUnconnected(log, out, func(server int) bool { return a.World.Net.HasConnected(sim.ServerHost(server)) })
 			set.judge(log, out, o)
 		},
-		Recheck: func(saved *outcome.Outcome) *outcome.Outcome { return Recheck(s, p, saved) },
+		Recheck: b.recheck,
 	}
 }
 
@@ -174,9 +176,9 @@ func (p *Plan) world() World {
 }
 
 // serverAddresses returns where guests find the servers: those of the service, or the ensemble that runs beside them.
-func (s *Scenario) serverAddresses(p *Plan) (all []string) {
-	hosts, port := p.Servers, s.service().Port
-	if n := s.System.Ensemble(); n > 0 {
+func (b *binding) serverAddresses() (all []string) {
+	hosts, port := b.plan.Servers, b.scenario.service().Port
+	if n := b.scenario.System.Ensemble(); n > 0 {
 		hosts, port = n, ownService.Port
 	}
 	for i := 1; i <= hosts && port != 0; i++ {
@@ -200,14 +202,15 @@ func (s *Scenario) roleHosts() map[string][]string {
 }
 
 // faultRoles returns the roles as faults see them.
-func (s *Scenario) faultRoles(p *Plan) (all []sim.Role) {
-	if s.System == nil || p.rules().ServersAreOneGroup {
+func (b *binding) faultRoles() (all []sim.Role) {
+	s := b.scenario
+	if s.System == nil || b.rules.ServersAreOneGroup {
 		return nil
 	}
 	for _, r := range s.System.Roles {
 		role := sim.Role{Spared: r.Spared, Dependency: r.Dependency}
 		if r.Server {
-			role.Servers = slices.DeleteFunc(s.System.Numbers(r), func(n int) bool { return n > p.Servers })
+			role.Servers = slices.DeleteFunc(s.System.Numbers(r), func(n int) bool { return n > b.plan.Servers })
 		} else {
 			role.Clients = s.System.Numbers(r)
 		}
@@ -227,9 +230,10 @@ func (p *Plan) lasting() []fault.Clause {
 
 // backoff is how much longer than usual a program may need after the faults of a plan that was lengthened for an outage.
 // One that doubles its pauses can wait for as long as the outage lasted, and TCP does so too.
-func (s *Scenario) backoff(p *Plan) time.Duration {
-	applies := p.GuestServers || !p.rules().BackoffOnlyInClusters
-	if !applies || !p.FollowSessions || p.Duration <= clock.Span(s.usualDuration(p)) {
+func (b *binding) backoff() time.Duration {
+	p := b.plan
+	applies := p.GuestServers || !b.rules.BackoffOnlyInClusters
+	if !applies || !p.FollowSessions || p.Duration <= clock.Span(b.usualDuration()) {
 		return 0
 	}
 	var longest clock.Span
@@ -242,15 +246,17 @@ func (s *Scenario) backoff(p *Plan) time.Duration {
 }
 
 // usualDuration is the duration of a plan that was not lengthened.
-func (s *Scenario) usualDuration(p *Plan) time.Duration {
-	if s.System != nil && s.System.FixedDuration > 0 && p.rules().FixedDefaultDuration {
+func (b *binding) usualDuration() time.Duration {
+	s := b.scenario
+	if s.System != nil && s.System.FixedDuration > 0 && b.rules.FixedDefaultDuration {
 		return s.System.FixedDuration
 	}
 	return s.Duration
 }
 
 // processes names the processes of a plan for reports. It is nil if they have no roles.
-func (s *Scenario) processes(p *Plan) *outcome.Processes {
+func (b *binding) processes() *outcome.Processes {
+	s := b.scenario
 	service := s.service()
 	if len(service.Roles)+len(s.Roles) == 0 || s.HasGoProcesses() { // the user has not named their role
 		return nil
@@ -262,5 +268,5 @@ func (s *Scenario) processes(p *Plan) *outcome.Processes {
 		}
 		return all
 	}
-	return &outcome.Processes{Service: service.Name, Servers: names(service.Roles, p.Servers), Clients: names(s.Roles, p.Clients)}
+	return &outcome.Processes{Service: service.Name, Servers: names(service.Roles, b.plan.Servers), Clients: names(s.Roles, b.plan.Clients)}
 }

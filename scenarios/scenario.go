@@ -175,8 +175,9 @@ func (s *Scenario) knowsReadiness() bool {
 func (s *Scenario) hasSteps() bool { return s.knowsReadiness() && s.System.HasSteps() }
 
 // probeServes reports whether the probe, or else a write of the workload, stands in for a command that shows readiness.
-func (s *Scenario) probeServes(p *Plan) bool {
-	canProbe := s.service().ProbeCommand != nil || s.System.ReadyWorkload() != nil && p.Driven.AwaitsWrite
+func (b *binding) probeServes() bool {
+	s := b.scenario
+	canProbe := s.service().ProbeCommand != nil || s.System.ReadyWorkload() != nil && b.plan.Driven.AwaitsWrite
 	return s.knowsReadiness() && !s.System.ShowsReadiness() && canProbe
 }
 

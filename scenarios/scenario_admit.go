@@ -46,29 +46,33 @@ func (s *Scenario) Admit(p *Plan) error {
 	if err := s.admitWorkload(p); err != nil {
 		return err
 	}
-	s = s.forPlan(p)
-	kind := s.systemKind()
-	if err := cmp.Or(s.admitCommands(), s.admitRoles(kind, p)); err != nil {
+	return s.bind(p).admit()
+}
+
+// admit says why the roles, as the plan's workload has adapted them, cannot run the plan.
+func (b *binding) admit() error {
+	p := b.plan
+	if err := cmp.Or(b.scenario.admitCommands(), b.admitRoles()); err != nil {
 		return err
 	}
-	if err := s.admitModes(p.Modes); err != nil {
+	if err := b.admitModes(); err != nil {
 		return err
 	}
-	if err := s.admitIncarnations(p); err != nil {
+	if err := b.admitIncarnations(); err != nil {
 		return err
 	}
 	for i, c := range p.Faults {
-		if err := cmp.Or(s.admitKind(c), s.admitToClients(kind, c)); err != nil {
+		if err := cmp.Or(b.admitKind(c), b.admitToClients(c)); err != nil {
 			return fmt.Errorf("faults[%d]: %w", i, err)
 		}
 	}
 	for i, op := range p.Ops {
-		if err := s.admitOp(op); err != nil {
+		if err := b.admitOp(op); err != nil {
 			return fmt.Errorf("ops[%d]: %w", i, err)
 		}
 	}
-	for i, b := range p.Bugs {
-		if err := s.AdmitBugs([]string{b}); err != nil {
+	for i, bug := range p.Bugs {
+		if err := b.scenario.AdmitBugs([]string{bug}); err != nil {
 			return fmt.Errorf("bugs[%d]: %w", i, err)
 		}
 	}
@@ -76,18 +80,19 @@ func (s *Scenario) Admit(p *Plan) error {
 }
 
 // admitKind says why a fault's kind is neither built in, nor registered, nor an action of the scenario, if so.
-func (s *Scenario) admitKind(c fault.Clause) error {
+func (b *binding) admitKind(c fault.Clause) error {
 	switch {
 	case !c.Kind.Foreign():
 		return nil
 	case strings.HasPrefix(string(c.Kind), history.ActionPrefix):
-		return s.System.AdmitAction(c)
+		return b.scenario.System.AdmitAction(c)
 	}
 	return fmt.Errorf("no fault is called %q in this program: it is a custom one, and the package that registers it is not linked in", c.Kind)
 }
 
 // admitOp says why the scenario's clients cannot carry out an operation, if they cannot.
-func (s *Scenario) admitOp(op workloads.Op) error {
+func (b *binding) admitOp(op workloads.Op) error {
+	s := b.scenario
 	if planned.IsOwn(op.Do) && (s.clientKind(op.Client) == resolved.InProcess || s.HasGoProcesses()) {
 		return nil
 	}
@@ -99,7 +104,7 @@ func (s *Scenario) admitOp(op workloads.Op) error {
 	if err := op.Validate(); err != nil {
 		return err
 	}
-	if err := s.admitProgram(op); err != nil && (!isGuest || op.Do != "lock") {
+	if err := b.admitProgram(op); err != nil && (!isGuest || op.Do != "lock") {
 		return err
 	}
 	if op.Raw() != service.Raw {
@@ -130,7 +135,8 @@ func (s *Service) admitOp(op workloads.Op) error {
 }
 
 // admitProgram says which operation the scenario's program cannot carry out, if any.
-func (s *Scenario) admitProgram(op workloads.Op) error {
+func (b *binding) admitProgram(op workloads.Op) error {
+	s := b.scenario
 	if s.Program == nil && op.Programmed() {
 		return fmt.Errorf("do is %q, which needs a program, and the clients of scenario %s run none", op.Do, s.Name)
 	}
@@ -159,23 +165,24 @@ func (s *Scenario) AdmitBugs(bugs []string) error {
 }
 
 // admitRoles says what is wrong with the roles of the scenario, or with a plan that does not fit them.
-func (s *Scenario) admitRoles(kind systemKind, p *Plan) error {
+func (b *binding) admitRoles() error {
+	s, p := b.scenario, b.plan
 	service := s.service()
-	if p.GuestServers != kind.guestServers {
-		return fmt.Errorf("guest_servers is %t, and must be %t for scenario %s", p.GuestServers, kind.guestServers, s.Name)
+	if p.GuestServers != b.kind.guestServers {
+		return fmt.Errorf("guest_servers is %t, and must be %t for scenario %s", p.GuestServers, b.kind.guestServers, s.Name)
 	}
 	for _, r := range slices.Concat(service.Roles, s.Roles) {
 		if err := r.admitDisk(); err != nil {
 			return err
 		}
 	}
-	if h := kind.apache; h != nil && h.admit(p) != nil {
+	if h := b.kind.apache; h != nil && h.admit(p) != nil {
 		return h.admit(p)
 	}
-	if err := s.admitOptional(kind, p); err != nil {
+	if err := b.admitOptional(); err != nil {
 		return err
 	}
-	if err := s.admitCrashPoints(kind, p); err != nil || !p.GuestServers {
+	if err := b.admitCrashPoints(); err != nil || !p.GuestServers {
 		return err
 	}
 	var names []string
@@ -196,7 +203,7 @@ func (s *Scenario) admitRoles(kind systemKind, p *Plan) error {
 	if servers, clients := count(service.Roles), count(s.Roles); p.Servers != servers || p.Clients != clients && (clients > 0 || service.traits().Serves) {
 		return fmt.Errorf("servers is %d and clients is %d; the roles of scenario %s have %d and %d", p.Servers, p.Clients, s.Name, servers, clients)
 	}
-	if slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return s.needsControl(kind, c) }) {
+	if slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return b.needsControl(c) }) {
 		return errors.New("faults: guests can be killed, paused or given wrong clocks only on the deterministic runtime; run the test with zoobreak test")
 	}
 	return nil
@@ -218,13 +225,14 @@ func (r Role) admitDisk() error {
 }
 
 // admitOptional refuses the faults and triggers that the scenario's world cannot have.
-func (s *Scenario) admitOptional(kind systemKind, p *Plan) error {
-	if err := s.admitAim(p); err != nil || p.AimsAtZooKeeper {
+func (b *binding) admitOptional() error {
+	s, p := b.scenario, b.plan
+	if err := b.admitAim(); err != nil || p.AimsAtZooKeeper {
 		return err
 	}
 	for i, c := range p.Faults {
 		ofDNS := c.Kind == fault.DNSFail || c.Kind == fault.DNSSlow
-		switch err := s.admitRaces(c); {
+		switch err := b.admitRaces(c); {
 		case err != nil:
 			return fmt.Errorf("faults[%d]: %w", i, err)
 		case c.Kind == fault.SlowThread && !s.hasThreads(c.Who):
@@ -232,9 +240,9 @@ func (s *Scenario) admitOptional(kind systemKind, p *Plan) error {
 		case c.Kind == fault.LostReply && (!p.hasNoService() || c.Who != fault.Client(1)):
 			return fmt.Errorf("faults[%d]: %s: that needs client 1 of an existing test (--no-ensemble); elsewhere use a reset on replying", i, c)
 		case c.Kind == fault.Hold, c.Kind == fault.QuietEnd, c.Kind == fault.SlowThread:
-		case !kind.guestClients && (c.Kind.IsOptional() || runner.AwaitsRequest(c) || c.On == fault.OnWatching || c.On == fault.OnLookup):
+		case !b.kind.guestClients && (c.Kind.IsOptional() || runner.AwaitsRequest(c) || c.On == fault.OnWatching || c.On == fault.OnLookup):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients, and scenario %s has none", i, c, s.Name)
-		case (c.Request != "" || c.On == fault.OnWaiting) && (!kind.guestClients || s.service().Decode == nil):
+		case (c.Request != "" || c.On == fault.OnWaiting) && (!b.kind.guestClients || s.service().Decode == nil):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients of ZooKeeper, and scenario %s has none", i, c, s.Name)
 		case p.GuestServers && c.Kind.IsOptional() && !ofDNS:
 			return fmt.Errorf("faults[%d]: %s needs the built-in servers, and those of scenario %s are guests", i, c.Kind, s.Name)
@@ -244,21 +252,22 @@ func (s *Scenario) admitOptional(kind systemKind, p *Plan) error {
 }
 
 // admitCrashPoints refuses a plan whose crash points could never be reached.
-func (s *Scenario) admitCrashPoints(kind systemKind, p *Plan) error {
+func (b *binding) admitCrashPoints() error {
 	switch {
-	case !slices.ContainsFunc(p.Faults, fault.Clause.AtCrashPoint):
+	case !slices.ContainsFunc(b.plan.Faults, fault.Clause.AtCrashPoint):
 		return nil
-	case len(kind.guests) == 0:
-		return fmt.Errorf("faults: crash points are in guests, and scenario %s has none", s.Name)
-	case !slices.ContainsFunc(kind.guests, func(k *resolved.Kind) bool { return k.Controlled }):
+	case len(b.kind.guests) == 0:
+		return fmt.Errorf("faults: crash points are in guests, and scenario %s has none", b.scenario.Name)
+	case !slices.ContainsFunc(b.kind.guests, func(k *resolved.Kind) bool { return k.Controlled }):
 		return errors.New("faults: crash points exist only on the deterministic runtime; run the test with zoobreak test")
 	}
 	return nil
 }
 
 // admitToClients says why a fault that is not of the network cannot happen to the clients that it may select, if so.
-func (s *Scenario) admitToClients(kind systemKind, c fault.Clause) error {
-	kinds := slices.Clone(kind.clients)
+func (b *binding) admitToClients(c fault.Clause) error {
+	s := b.scenario
+	kinds := slices.Clone(b.kind.clients)
 	if i := namedClient(c); i > 0 {
 		kinds = slices.DeleteFunc(kinds, func(k *resolved.Kind) bool { return k != s.clientKind(i) })
 	}
@@ -284,19 +293,19 @@ func namedClient(c fault.Clause) int {
 }
 
 // needsControl reports whether a fault of a cluster's plan may pause or kill a guest that is not controlled, or change its clocks.
-func (s *Scenario) needsControl(kind systemKind, c fault.Clause) bool {
-	service := s.service()
+func (b *binding) needsControl(c fault.Clause) bool {
+	service := b.scenario.service()
 	switch i, _ := fault.Describe(c.Kind); {
 	case i.Can&fault.Own == 0:
 		return false
 	case namedClient(c) > 0:
-		return !resolved.Kinds{s.clientKind(namedClient(c))}.Controlled()
+		return !resolved.Kinds{b.scenario.clientKind(namedClient(c))}.Controlled()
 	case c.NeedsOwnClient():
-		return !kind.clients.Controlled()
+		return !b.kind.clients.Controlled()
 	case c.Who.Kind == "server":
 		return !resolved.Kinds{service.serverKind(c.Who.Index)}.Controlled()
 	}
-	return !kind.servers.Controlled()
+	return !b.kind.servers.Controlled()
 }
 
 // FaultsGuestProcesses reports whether the plan, if its clients are guests, has a fault that only tier B can do to a guest.

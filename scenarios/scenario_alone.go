@@ -43,9 +43,9 @@ func (r Role) marksItsTest() bool {
 }
 
 // testClients returns the clients that have such a role.
-func (s *Scenario) testClients(p *Plan) (all []int) {
-	for client := 1; client <= p.Clients; client++ {
-		if role, _ := roleOf(s.Roles, client); role.marksItsTest() {
+func (b *binding) testClients() (all []int) {
+	for client := 1; client <= b.plan.Clients; client++ {
+		if role, _ := roleOf(b.scenario.Roles, client); role.marksItsTest() {
 			all = append(all, client)
 		}
 	}

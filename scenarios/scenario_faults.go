@@ -71,10 +71,11 @@ func (s *Scenario) SkewGuests() { s.AddStory(patterns.Clocks(s.Faults, s.unknown
 // SlowGuests makes a client slow in half of the plans. A Go function can be slowed in tier B only.
 func (s *Scenario) SlowGuests() { s.AddStory(patterns.Slowness(s.Faults, s.unknownGuests)) }
 
-// LimitRestarts removes faults that restart guests, until the plan has no more incarnations than a run has room for.
+// limitRestarts removes faults that restart guests, until the plan has no more incarnations than a run has room for.
 // It picks them at random, so that the others stay spread over the run, and keeps those at crash points longest.
-func (s *Scenario) LimitRestarts(p *Plan) {
-	for s.admitIncarnations(p) != nil {
+func (d *draft) limitRestarts() {
+	p := d.plan
+	for d.admitIncarnations() != nil {
 		var restarts, timed []int
 		for i, c := range p.Faults {
 			if !crashes(c) && !slices.ContainsFunc(defaults.StopParts(c), crashes) && !slices.Contains(defaults.DiskErrorKinds, c.Kind) {
@@ -98,9 +99,9 @@ func (s *Scenario) LimitRestarts(p *Plan) {
 func crashes(c fault.Clause) bool { return slices.Contains(patterns.CrashKinds, c.Kind) }
 
 // admitIncarnations refuses a plan that may restart guests more often than their kind has room for.
-func (s *Scenario) admitIncarnations(p *Plan) error {
-	for _, k := range s.systemKind().guests {
-		if n := s.incarnations(p, k); k.MaxIncarnations > 0 && n > k.MaxIncarnations {
+func (b *binding) admitIncarnations() error {
+	for _, k := range b.kind.guests {
+		if n := b.incarnations(k); k.MaxIncarnations > 0 && n > k.MaxIncarnations {
 			return fmt.Errorf("faults: the guests would have %d incarnations in all, and can have %d; kill them less often", n, k.MaxIncarnations)
 		}
 	}
@@ -108,12 +109,13 @@ func (s *Scenario) admitIncarnations(p *Plan) error {
 }
 
 // incarnations returns how many the guests of a kind can have at most.
-func (s *Scenario) incarnations(p *Plan, k *resolved.Kind) (n int) {
+func (b *binding) incarnations(k *resolved.Kind) (n int) {
+	p := b.plan
 	clients, servers := 0, 0
-	if slices.Contains(s.systemKind().clients, k) {
+	if slices.Contains(b.kind.clients, k) {
 		clients = p.Clients
 	}
-	if slices.Contains(s.systemKind().servers, k) {
+	if slices.Contains(b.kind.servers, k) {
 		servers = p.Servers
 		n = servers*(1+sim.MaxRestarts) + 1 // and the probe
 	}

@@ -6,8 +6,8 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 )
 
-// systemKind says what kind of system a scenario has. A Scenario cannot keep it, because users change its fields. So drawing,
-// admitting, running and checking a plan each work it out at their start.
+// systemKind says what kind of system a scenario has. A Scenario cannot keep it, because users change its fields. So a
+// binding has it.
 type systemKind struct {
 	// servers and clients are the kinds of those that are guests, and guests has that of the probe too.
 	servers, clients, guests resolved.Kinds

@@ -76,7 +76,7 @@ type Service struct {
 // serviceHooks let a built-in service take part in a run.
 type serviceHooks interface {
 	// prepare is called before any server is added. It may add to what the service knows of the world.
-	prepare(s *Scenario, p *Plan, a runner.Access, about *World) runner.Hooks
+	prepare(b *binding, a runner.Access, about *World) runner.Hooks
 }
 
 // observedHooks are the hooks of a service whose servers are real processes that stand in for built-in ones. A plan is the
@@ -157,7 +157,7 @@ type World struct {
 
 	shortConf      bool          // see engine.Rules
 	hasGuestModes  bool          // the servers obey the modes that do not need the built-in client
-	longestSession time.Duration // see Scenario.longestSession
+	longestSession time.Duration // see binding.longestSession
 }
 
 // Has reports whether a bug is switched on.
@@ -173,9 +173,10 @@ func (s *Scenario) Canary() string { return s.service().Canary }
 
 // marks are the rare branches that a campaign must reach. Guests have none, and the probe
 // alone, which no fault selects, cannot be asked to reach those of a client.
-func (s *Scenario) marks() []*invariant.Mark {
+func (b *binding) marks() []*invariant.Mark {
+	s := b.scenario
 	all := slices.Clone(s.service().Marks)
-	if !s.systemKind().guestClients {
+	if !b.kind.guestClients {
 		all = append(all, s.service().ClientMarks...)
 	}
 	if s.Program != nil {

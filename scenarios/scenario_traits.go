@@ -24,27 +24,27 @@ func (s *Service) traits() resolved.Traits {
 }
 
 // serverTraits returns those of a role of servers.
-func (s *Scenario) serverTraits(r Role, p *Plan) resolved.Traits {
-	return resolved.Traits{Serves: s.service().serves(r), UsesZooKeeper: s.mayUseEnsemble(r, p) && r.Name != deploy.ZooKeeper}
+func (b *binding) serverTraits(r Role) resolved.Traits {
+	return resolved.Traits{Serves: b.scenario.service().serves(r), UsesZooKeeper: b.mayUseEnsemble(r) && r.Name != deploy.ZooKeeper}
 }
 
 // clientTraits returns those of a role of clients.
-func (s *Scenario) clientTraits(r Role, p *Plan) resolved.Traits {
-	calls := s.service().traits().Serves
-	return resolved.Traits{Calls: calls, UsesZooKeeper: !calls || s.mayUseEnsemble(r, p)}
+func (b *binding) clientTraits(r Role) resolved.Traits {
+	calls := b.scenario.service().traits().Serves
+	return resolved.Traits{Calls: calls, UsesZooKeeper: !calls || b.mayUseEnsemble(r)}
 }
 
 // mayUseEnsemble is true for every real process beside an ensemble. A file need not show which of them connect: a program
 // can read the connect string from its environment, or from a file of its own.
-func (s *Scenario) mayUseEnsemble(r Role, p *Plan) bool {
-	return r.kind() == resolved.RealProcess && s.observedEnsemble(p) > 0
+func (b *binding) mayUseEnsemble(r Role) bool {
+	return r.kind() == resolved.RealProcess && b.observedEnsemble() > 0
 }
 
 // observedEnsemble returns how many servers of ZooKeeper run beside the user's, or 0 if the history lacks their transactions.
 // Those of Apache's servers are read from the traffic between them, so one alone shows none.
-func (s *Scenario) observedEnsemble(p *Plan) int {
-	n := s.System.Ensemble()
-	if n == 0 || p.rules().EnsembleIsUnobserved || n == 1 && s.service().Server == nil {
+func (b *binding) observedEnsemble() int {
+	n := b.scenario.System.Ensemble()
+	if n == 0 || b.rules.EnsembleIsUnobserved || n == 1 && b.scenario.service().Server == nil {
 		return 0
 	}
 	return n

@@ -45,11 +45,9 @@ func (s *Scenario) forPlan(p *Plan) *Scenario {
 	return &adapted
 }
 
-// drawWorkload picks the workload of a new plan, and returns the scenario that draws the rest.
-func (s *Scenario) drawWorkload(key, settings rng.Key, p *Plan) *Scenario {
-	if len(s.Workloads) == 0 {
-		return s
-	}
+// drawWorkload picks the workload, and draws its settings and operations.
+func (d *draft) drawWorkload(key, settings rng.Key) {
+	s, p := d.general, d.plan
 	var lots []*Workload
 	for i := range s.Workloads {
 		lots = append(lots, slices.Repeat([]*Workload{&s.Workloads[i]}, max(1, s.Workloads[i].Share))...)
@@ -70,7 +68,6 @@ func (s *Scenario) drawWorkload(key, settings rng.Key, p *Plan) *Scenario {
 			p.Idle = append(p.Idle, c)
 		}
 	}
-	return s.forPlan(p)
 }
 
 // admitWorkload refuses a plan whose workload the scenario does not have.

@@ -213,7 +213,8 @@ type audits = simserver.Audits
 type zooKeeperHooks struct{}
 
 // prepare turns the audits on for the general scenarios. Disks cost more, and are left to those that are about the servers.
-func (zooKeeperHooks) prepare(s *Scenario, p *Plan, w runner.Access, about *World) runner.Hooks {
+func (zooKeeperHooks) prepare(b *binding, w runner.Access, about *World) runner.Hooks {
+	s, p := b.scenario, b.plan
 	run := simserver.Run{
 		World: w.World, Check: w.Check, MustJoin: len(p.Bugs) == 0 && len(p.Lasting) == 0 && !p.Beyond,
 		HalfOpen: slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return c.Kind == fault.HalfOpen }),
@@ -236,12 +237,13 @@ func (zooKeeperHooks) prepare(s *Scenario, p *Plan, w runner.Access, about *Worl
 }
 
 // programs returns what the built-in clients run, or nil if they are the service's own.
-func (s *Scenario) programs(p *Plan, w World) *runner.Programs {
+func (b *binding) programs(w World) *runner.Programs {
+	s := b.scenario
 	if s.Program == nil {
 		return nil
 	}
 	return &runner.Programs{
-		Program: s.Program, Policy: p.Policy, Servers: serverAddrs(w.Servers), Session: w.Session, Marks: w.Marks,
+		Program: s.Program, Policy: b.plan.Policy, Servers: serverAddrs(w.Servers), Session: w.Session, Marks: w.Marks,
 		WatchBytes: func() int { return watchBytes(w) }, Detailed: s.detailed, Frames: s.frames, ReadOnly: w.Modes.ReadOnly,
 	}
 }

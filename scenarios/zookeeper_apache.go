@@ -171,9 +171,10 @@ func (h apacheHooks) admit(p *Plan) error {
 	return nil
 }
 
-func (h apacheHooks) prepare(s *Scenario, p *Plan, w runner.Access, about *World) runner.Hooks {
-	settings := s.apacheSettings(p, about.Servers)
-	settings.Release, settings.Rules = h.release, p.rules()
+func (h apacheHooks) prepare(b *binding, w runner.Access, about *World) runner.Hooks {
+	s, p := b.scenario, b.plan
+	settings := b.apacheSettings(about.Servers)
+	settings.Release, settings.Rules = h.release, b.rules
 	settings.ListsLeaves, settings.FixedBoots = p.Root == nil, p.Root != nil && p.Root.FixedBoots
 	settings.Observers, settings.Spares = p.Observers, p.Spares
 	if h.sweep {
@@ -183,12 +184,12 @@ func (h apacheHooks) prepare(s *Scenario, p *Plan, w runner.Access, about *World
 }
 
 // apacheSettings returns what the knobs and modes of a plan say to Apache's servers.
-func (s *Scenario) apacheSettings(p *Plan, hosts []string) apache.Settings {
-	k, m := p.Knobs, p.Modes
+func (b *binding) apacheSettings(hosts []string) apache.Settings {
+	k, m := b.plan.Knobs, b.plan.Modes
 	return apache.Settings{
 		Hosts: hosts, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit,
 		SnapCount: k.SnapshotEvery, CommitLogCount: k.CommitLog, ContainerCheck: time.Duration(k.ContainerCheck),
-		MinSession: time.Duration(k.MinSession), MaxSession: cmp.Or(min(time.Duration(k.MaxSession), s.longestSession(p)), s.longestSession(p)),
+		MinSession: time.Duration(k.MinSession), MaxSession: cmp.Or(min(time.Duration(k.MaxSession), b.longestSession()), b.longestSession()),
 		SkipACL: m.SkipACL, ReadOnly: m.ReadOnly, LocalSessions: m.LocalSessions, UpgradeSessions: m.UpgradeSessions,
 	}
 }
@@ -200,7 +201,7 @@ type apacheRun struct {
 }
 
 func (apacheHooks) adapt(set *CheckerSet) {
-	own := apache.Checkers(set.plan.rules())
+	own := apache.Checkers(set.rules)
 	replaced := func(c checkers.Checker) bool { return runchecks.Named(own, c.Name()) != nil }
 	set.own, set.service = slices.DeleteFunc(set.own, replaced), append(slices.DeleteFunc(set.service, replaced), own...)
 	for i, c := range set.always {
@@ -244,7 +245,7 @@ func (s *Scenario) dependOnApache() error {
 	ensemble := &service.Roles[0]
 	ensemble.Disk, ensemble.SyncCommitsName = true, true
 	ensemble.Command = &Command{
-		Args: apache.Args(apachezk.Java(), classPath), Dir: program.DiskDir, Files: s.apacheFiles(&Plan{}),
+		Args: apache.Args(apachezk.Java(), classPath), Dir: program.DiskDir, Files: s.bind(&Plan{}).apacheFiles(),
 		Patterns: []Pattern{{Match: "Have quorum of supporters", Declare: "leads"}},
 	}
 	s.Service = &service
@@ -252,23 +253,23 @@ func (s *Scenario) dependOnApache() error {
 }
 
 // apacheFiles returns the files of those servers in a plan.
-func (s *Scenario) apacheFiles(p *Plan) map[string]string {
+func (b *binding) apacheFiles() map[string]string {
 	var hosts []string
-	for i := 1; i <= s.System.Ensemble(); i++ {
+	for i := 1; i <= b.scenario.System.Ensemble(); i++ {
 		hosts = append(hosts, sim.ServerHost(i))
 	}
-	settings := s.apacheSettings(p, hosts)
+	settings := b.apacheSettings(hosts)
 	settings.MaxSession = cmp.Or(settings.MaxSession, deploy.MaxSession)
 	return settings.Files("${ZOOBREAK_INSTANCE}")
 }
 
 // configureApacheBeside gives those servers the settings of a plan.
-func (s *Scenario) configureApacheBeside(p *Plan, servers []resolved.Process) {
-	if s.service().Server != nil || p.rules().IgnoredSettings {
+func (b *binding) configureApacheBeside(servers []resolved.Process) {
+	if b.scenario.service().Server != nil || b.rules.IgnoredSettings {
 		return
 	}
-	for _, server := range servers[:s.System.Ensemble()] {
-		server.Command.Files = s.apacheFiles(p)
+	for _, server := range servers[:b.scenario.System.Ensemble()] {
+		server.Command.Files = b.apacheFiles()
 	}
 }
 

@@ -22,24 +22,25 @@ import (
 
 // withEnsemble returns the service with the built-in clients of that ensemble, which are its probe and the background writer,
 // and the hooks of the run.
-func (s *Scenario) withEnsemble(p *Plan, a runner.Access, about *World) (*Service, runner.Hooks) {
+func (b *binding) withEnsemble(a runner.Access, about *World) (*Service, runner.Hooks) {
+	s := b.scenario
 	service, hosts := *s.service(), about.Servers[:s.System.Ensemble()]
 	service.Client = func(w World, id int, ops []workloads.Op) sim.Boot {
 		w.Servers, w.Session = hosts, max(w.Session, ensembleProbeSession)
 		return bootWriter(w, id, ops)
 	}
-	if p.rules().EnsembleIsUnobserved {
+	if b.rules.EnsembleIsUnobserved {
 		about.MaxSessions = nil
 	}
-	if s.observedEnsemble(p) == 0 {
+	if b.observedEnsemble() == 0 {
 		return &service, runner.NoHooks{}
 	}
 	service.Probe, about.Guests = probeWrites, true
 	if service.Server != nil {
 		return &service, runner.NoHooks{}
 	}
-	settings := apache.Settings{Release: apachezk.Release(), Hosts: hosts, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, Rules: p.rules()}
-	settings.LocalSessions = p.Modes.LocalSessions && s.hasGuestModes(p)
+	settings := apache.Settings{Release: apachezk.Release(), Hosts: hosts, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, Rules: b.rules}
+	settings.LocalSessions = b.plan.Modes.LocalSessions && b.hasGuestModes()
 	world := apache.World{Sim: a.World, Settle: s.Settle, Pass: a.Pass, Report: a.Report, Warn: a.Warn}
 	return &service, besideApache{Beside: apache.NewBeside(settings, world)}
 }
@@ -75,7 +76,7 @@ func (set *CheckerSet) addEnsembleCheckers() {
 // ensembleRoles returns, by the numbers of their processes, the roles that may use the ensemble.
 func (set *CheckerSet) ensembleRoles() runchecks.EnsembleUsers {
 	s, users := set.scenario, runchecks.EnsembleUsers{}
-	if s.observedEnsemble(set.plan) == 0 {
+	if set.observedEnsemble() == 0 {
 		return nil
 	}
 	for server := s.System.Ensemble() + 1; server <= set.plan.Servers; server++ {

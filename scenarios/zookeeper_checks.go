@@ -94,7 +94,7 @@ func (set *CheckerSet) byReusedVersion(log *history.Log) judge.Selection {
 
 // adaptToLocalSessions leaves out the witness, if the clients whose packets it reads have local sessions.
 func (set *CheckerSet) adaptToLocalSessions() {
-	if !set.plan.Modes.LocalSessions || set.kind.apache == nil && !set.scenario.hasGuestModes(set.plan) {
+	if !set.plan.Modes.LocalSessions || set.kind.apache == nil && !set.hasGuestModes() {
 		return
 	}
 	for _, c := range set.cross.Checkers {
@@ -181,8 +181,9 @@ func (set *CheckerSet) allowForKnobs() {
 
 // progressCheckers returns the checker of progress between faults, for the plans to which it applies: the built-in servers
 // and clients, with fixed members, and epochs that do not run out of zxids.
-func (s *Scenario) progressCheckers(p *Plan) []checkers.Checker {
-	if s.HasGuests() || s.service().Name != ownService.Name || p.Spares > 0 || p.Knobs.FirstCounter != 0 || p.Session < clock.Span(minSession) {
+func (b *binding) progressCheckers() []checkers.Checker {
+	p := b.plan
+	if b.scenario.HasGuests() || b.scenario.service().Name != ownService.Name || p.Spares > 0 || p.Knobs.FirstCounter != 0 || p.Session < clock.Span(minSession) {
 		return nil
 	}
 	return []checkers.Checker{progress.Checker(p.Bounds())}

@@ -27,16 +27,17 @@ const (
 )
 
 // hasGuestModes reports whether ZooKeeper's servers obey the modes that do not need the built-in client.
-func (s *Scenario) hasGuestModes(p *Plan) bool { return s.servesGuests() && !p.rules().IgnoredSettings }
+func (b *binding) hasGuestModes() bool { return b.scenario.servesGuests() && !b.rules.IgnoredSettings }
 
 // serverSort returns 0 for a custom service, which decides by itself what to take from its World.
-func (s *Scenario) serverSort(p *Plan) serverSort {
+func (b *binding) serverSort() serverSort {
+	s := b.scenario
 	switch service := s.service(); {
 	case service.observed() != nil:
 		return apacheServers
 	case service.Server == nil && s.System.Ensemble() == 0:
 		return withoutEnsemble
-	case service.Server == nil && p.rules().IgnoredSettings:
+	case service.Server == nil && b.rules.IgnoredSettings:
 		return apacheUnset
 	case service.Server == nil:
 		return apacheServers
@@ -44,7 +45,7 @@ func (s *Scenario) serverSort(p *Plan) serverSort {
 		return 0
 	case service.hasAllModes:
 		return rawServers
-	case s.hasGuestModes(p):
+	case b.hasGuestModes():
 		return guestsServers
 	}
 	return plainServers
@@ -57,16 +58,17 @@ type serverSetting struct {
 	works serverSort
 }
 
-func (s *Scenario) serverSettings(p *Plan) []serverSetting {
+func (b *binding) serverSettings() []serverSetting {
+	p := b.plan
 	k, m := p.Knobs, p.Modes.chosen()
 	var ofSweep, ofReconfig, ofLocal serverSort
 	if p.LocalServer {
 		ofLocal = withoutEnsemble
 	}
-	if h, _ := s.service().hooks.(apacheHooks); h.sweep {
+	if h, _ := b.scenario.service().hooks.(apacheHooks); h.sweep {
 		ofSweep = apacheServers
 	}
-	if s.service().alwaysReconfigures {
+	if b.scenario.service().alwaysReconfigures {
 		ofReconfig = plainServers
 	}
 	const ofBoth = builtInServers | apacheServers
@@ -102,14 +104,15 @@ func (sort serverSort) whyIgnored() string {
 }
 
 // ignoredSettings returns a warning for each.
-func (s *Scenario) ignoredSettings(p *Plan) (all []history.Warning) {
+func (b *binding) ignoredSettings() (all []history.Warning) {
+	s, p := b.scenario, b.plan
 	warn := func(name string, ignored bool, why string) {
 		if ignored {
 			all = append(all, history.Warning{Kind: warnings.SettingIgnored, Subject: name, Message: name + " has no effect: " + why, Remedy: "remove it"})
 		}
 	}
-	k, m, sort := p.Knobs, p.Modes, s.serverSort(p)
-	for _, x := range s.serverSettings(p) {
+	k, m, sort := p.Knobs, p.Modes, b.serverSort()
+	for _, x := range b.serverSettings() {
 		warn(x.name, x.isSet && sort != 0 && x.works&sort == 0, sort.whyIgnored())
 	}
 	warn("knobs.container_check", k.ContainerCheck != 0 && sort == rawServers && len(s.Workloads) == 0, sort.whyIgnored())
@@ -118,14 +121,14 @@ func (s *Scenario) ignoredSettings(p *Plan) (all []history.Warning) {
 	warn("modes.growing", m.Growing && m.Reconfig, "modes.reconfig excludes it")
 	warn("knobs.never_used", k.NeverUsed != 0 && sort == guestsServers && k.ContainerCheck == 0, "it needs knobs.container_check")
 	warn("knobs.no_zero_tails", k.NoZeroTails && !s.HasGuests(), "it is for the disks of guests")
-	warn("knobs.unordered_appends", k.UnorderedAppends && !s.systemKind().commands, "it is for the disks of real processes")
+	warn("knobs.unordered_appends", k.UnorderedAppends && !b.kind.commands, "it is for the disks of real processes")
 	const needsGuests = "it is for programs that use ZooKeeper"
 	warn("knobs.stock_warnings", k.StockWarnings && !s.servesGuests(), needsGuests)
 	warn("knobs.host_names", k.HostNames && s.whyNoHostNames() != "", s.whyNoHostNames())
-	warn("judge_failover", p.JudgeFailover && s.quorum(p) == nil, needsGuests+", without modes.read_only and spares")
-	isCut := k.MaxSession > clock.Span(usualLongest) && s.hasZooKeeper() && s.longestSession(p) == 0
+	warn("judge_failover", p.JudgeFailover && b.quorum() == nil, needsGuests+", without modes.read_only and spares")
+	isCut := k.MaxSession > clock.Span(usualLongest) && s.hasZooKeeper() && b.longestSession() == 0
 	warn("knobs.max_session above 10s", isCut, "built-in clients, and the plans of engines before 11, get no more")
-	isOlder := p.rules().ShortSessions && (cmp.Or(s.sessions.least, k.MinSession) != k.MinSession || cmp.Or(s.sessions.most, k.MaxSession) != k.MaxSession)
+	isOlder := b.rules.ShortSessions && (cmp.Or(s.sessions.least, k.MinSession) != k.MinSession || cmp.Or(s.sessions.most, k.MaxSession) != k.MaxSession)
 	if isOlder {
 		all = append(all, history.Warning{
 			Kind: warnings.SettingIgnored, Subject: "limits of sessions", Message: "the test's limits of session timeouts do not apply to a plan of an engine before 11",

@@ -52,7 +52,7 @@ func AdmitRealTime(s *Scenario) error {
 // StandaloneSettings returns those of one Apache server that stands for the plan's ensemble.
 func StandaloneSettings(s *Scenario, p *Plan) (apache.Settings, error) {
 	p = s.withSessionLimits(p)
-	settings := s.apacheSettings(p, p.world().Servers)
+	settings := s.bind(p).apacheSettings(p.world().Servers)
 	settings.MinSession = cmp.Or(settings.MinSession, minSession)
 	settings.MaxSession = cmp.Or(settings.MaxSession, time.Duration(p.Knobs.MaxSession), usualLongest)
 	if m := p.Modes; m.ReadOnly || m.LocalSessions || m.Quotas {
@@ -66,12 +66,12 @@ func StandaloneSettings(s *Scenario, p *Plan) (apache.Settings, error) {
 
 // RunInRealTime is Run on plain processes. If the finding with the signature cannot go away again, the run ends once that shows.
 func RunInRealTime(s *Scenario, p *Plan, signature string, rt runner.RealTime, output func(history.OutputLine)) *outcome.Outcome {
-	p = s.withSessionLimits(p).inRealTime()
+	b := s.bind(s.withSessionLimits(p).inRealTime())
 	options := runner.Options{History: true, RealTime: rt}
 	options.Debugging.Print = output
 	options.NewService = func(a runner.Access) runner.Service {
 		rt.Drive(a.World)
-		service := s.newService(p, Options{History: true}, a)
+		service := b.newService(Options{History: true}, a)
 		builtIn := service.Server
 		service.Server = func(id int) sim.Boot { return rt.Server(id, builtIn(id)) }
 		return service
@@ -79,13 +79,13 @@ func RunInRealTime(s *Scenario, p *Plan, signature string, rt runner.RealTime, o
 	if rule, _, _ := strings.Cut(signature, ":"); slices.Contains(finalRules, rule) {
 		options.Decided = func(log *history.Log) bool {
 			var out outcome.Outcome
-			set := s.CheckersFor(p)
+			set := b.checkers()
 			set.settle(log, &out, set.check(log, &out))
 			_, shows := out.Find(signature)
 			return shows
 		}
 	}
-	out, _ := runner.Run(s.forRunner(p, nil), p.forRunner(s), options)
+	out, _ := runner.Run(b.forRunner(nil), b.planForRunner(), options)
 	out.Exact = false
 	return out
 }

@@ -75,11 +75,11 @@ func (s *Scenario) servesGuests() bool {
 }
 
 // longestSession returns the longest timeout that any server grants to guests, or 0 if the plan has the limits of earlier engines.
-func (s *Scenario) longestSession(p *Plan) time.Duration {
-	if !s.servesGuests() {
+func (b *binding) longestSession() time.Duration {
+	if !b.scenario.servesGuests() {
 		return 0
 	}
-	return p.longestSession()
+	return b.plan.longestSession()
 }
 
 func (p *Plan) longestSession() time.Duration {

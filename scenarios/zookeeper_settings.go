@@ -50,8 +50,9 @@ type Write struct {
 func (s *Scenario) UseZooKeeper(v wire.Version) { s.alsoFix(func(p *Plan) { p.Modes.ZooKeeper = v }) }
 
 // stateVersion gives a new plan with built-in servers the name of one release, so that it replays alike when the default changes.
-func (s *Scenario) stateVersion(p *Plan) {
-	if s.serverSort(p)&builtInServers == 0 && !p.LocalServer {
+func (d *draft) stateVersion() {
+	p := d.plan
+	if d.serverSort()&builtInServers == 0 && !p.LocalServer {
 		return
 	}
 	if v, err := wire.ParseVersion(string(p.Modes.ZooKeeper)); err == nil { // admitModes reports an invalid one
@@ -90,10 +91,11 @@ func (s *Scenario) StartFrom(nodes []tree.Stored) error {
 }
 
 // initialOf is what the history of a run records about the servers before it.
-func (s *Scenario) initialOf(p *Plan) *history.Initial {
-	initial := &history.Initial{Version: p.Modes.ZooKeeper, MaxSessions: p.Knobs.maxSessions(p.Servers, s.longestSession(p))}
-	if s.initial != nil {
-		initial.Znodes = s.initial.Znodes
+func (b *binding) initialOf() *history.Initial {
+	p := b.plan
+	initial := &history.Initial{Version: p.Modes.ZooKeeper, MaxSessions: p.Knobs.maxSessions(p.Servers, b.longestSession())}
+	if b.scenario.initial != nil {
+		initial.Znodes = b.scenario.initial.Znodes
 	} else if initial.Version == "" && initial.MaxSessions == nil {
 		return nil
 	}
@@ -101,7 +103,9 @@ func (s *Scenario) initialOf(p *Plan) *history.Initial {
 }
 
 // admitModes refuses a plan that would not replay, because it ran on other imported data.
-func (s *Scenario) admitModes(m Modes) error {
+func (b *binding) admitModes() error {
+	s := b.scenario
+	m := b.plan.Modes
 	switch v, err := wire.ParseVersion(string(m.ZooKeeper)); {
 	case err != nil || v != m.ZooKeeper && !m.ZooKeeper.IsLegacy():
 		return fmt.Errorf("modes.zookeeper is %q; it must be a known release, such as %s", m.ZooKeeper, wire.DefaultVersion)
