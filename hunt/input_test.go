@@ -12,6 +12,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 // packed returns any text as a line.
@@ -55,7 +56,7 @@ func TestAHugePlanIsRefusedBeforeItIsDecoded(t *testing.T) {
 
 func TestTheLargestBuiltInPlanFitsIntoALine(t *testing.T) {
 	t.Parallel()
-	s := scenarios.Edges()
+	s := library.Edges()
 	s.Clients = 64
 	r := &hunt.Repro{Version: hunt.ReproVersion, Plan: s.Draw(1)}
 	_, err := hunt.ParseLine(packed(r.Plan.Compact()))
@@ -75,7 +76,7 @@ func survives(t *testing.T, r *hunt.Repro, err error) {
 
 func FuzzPlan(f *testing.F) {
 	f.Add(sample().JSON())
-	for _, s := range []*scenarios.Scenario{scenarios.Wire(), scenarios.ServersCore(), scenarios.Deposed()} {
+	for _, s := range []*scenarios.Scenario{scenarios.Wire(), library.ServersCore(), library.Deposed()} {
 		p := s.Draw(3)
 		p.Faults, p.Ops = p.Faults[:min(len(p.Faults), 3)], p.Ops[:2]
 		f.Add(p.Compact())

@@ -11,14 +11,15 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 // hunted returns the scenario that a stored plan is of.
 func hunted(t *testing.T, name string) *scenarios.Scenario {
 	t.Helper()
 	name, calm := strings.CutSuffix(name, "-calm")
-	for _, s := range append(append(scenarios.Phases(), scenarios.General()...),
-		scenarios.Servers(), scenarios.ServersCore(), scenarios.Observers(), scenarios.Handovers(), scenarios.Damage(), scenarios.Wire(), scenarios.Edges(), scenarios.Reconfig(), scenarios.WireReconfig(), scenarios.Calls(),
+	for _, s := range append(append(library.Phases(), library.General()...),
+		scenarios.Servers(), library.ServersCore(), library.Observers(), library.Handovers(), library.Damage(), scenarios.Wire(), library.Edges(), scenarios.Reconfig(), library.WireReconfig(), scenarios.Calls(),
 	) {
 		if s.Name == name && calm {
 			s = s.WithoutFaults()
@@ -83,7 +84,7 @@ func TestEveryBugIsCaughtByTheRuleThatNamesIt(t *testing.T) {
 func TestTheCanaryShowsInEveryRun(t *testing.T) {
 	t.Parallel()
 	slowtest.Mark(t)
-	for _, s := range []*scenarios.Scenario{scenarios.Servers(), scenarios.Servers().WithoutFaults(), scenarios.Ensemble("servers-1", 1, 0), scenarios.Observers(), scenarios.Wire(), scenarios.Edges()} {
+	for _, s := range []*scenarios.Scenario{scenarios.Servers(), scenarios.Servers().WithoutFaults(), scenarios.Ensemble("servers-1", 1, 0), library.Observers(), scenarios.Wire(), library.Edges()} {
 		require.NoError(t, s.AdmitBugs([]string{s.Canary()}))
 		for seed := range uint64(5) {
 			p := s.Draw(seed + 1)

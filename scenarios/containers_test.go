@@ -19,7 +19,7 @@ func TestContainersOfRawClientsMustGo(t *testing.T) {
 	t.Parallel()
 	for sweep, want := range map[time.Duration]bool{rawSweep: false, time.Hour: true} {
 		s := Wire().WithoutFaults()
-		s.Service = rawZooKeeper(func(c *node.Config) { c.ContainerCheck = sweep })
+		s.Service = RawZooKeeper(func(c *node.Config) { c.ContainerCheck = sweep })
 		p := s.Draw(1)
 		p.Ops = []workloads.Op{{Client: 1, At: clock.Span(time.Second), Do: "send", Send: []workloads.Send{
 			{Op: "createContainer", Path: "/box", Flags: wire.FlagContainer},
@@ -41,7 +41,7 @@ func TestTTLNodesOfRawClientsMustGo(t *testing.T) {
 	t.Parallel()
 	for sweep, want := range map[time.Duration]bool{rawSweep: false, time.Hour: true} {
 		s := Wire().WithoutFaults()
-		s.Service = rawZooKeeper(func(c *node.Config) { c.ContainerCheck = sweep })
+		s.Service = RawZooKeeper(func(c *node.Config) { c.ContainerCheck = sweep })
 		p := s.Draw(1)
 		p.Ops = []workloads.Op{{Client: 1, At: clock.Span(time.Second), Do: "send", Send: []workloads.Send{
 			{Op: "createTTL", Path: "/brief", Flags: wire.FlagTTL, TTL: 500},

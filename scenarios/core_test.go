@@ -8,13 +8,14 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // A quorum goes on, whoever of the others is lost, and however.
 func TestAQuorumNeedsNobodyElse(t *testing.T) {
 	t.Parallel()
-	s := scenarios.ServersCore()
+	s := library.ServersCore()
 	kinds, leaders := map[fault.Kind]int{}, 0
 	for seed := uint64(1); seed <= howMany(200); seed++ {
 		p := s.Draw(seed)
@@ -36,7 +37,7 @@ func TestAQuorumNeedsNobodyElse(t *testing.T) {
 
 // Who waits for everybody is found where somebody never comes, and only there.
 func TestWaitingForAllShowsWhereSomebodyNeverComes(t *testing.T) {
-	s := scenarios.ServersCore()
+	s := library.ServersCore()
 	p := stored(t, "bugs/waits-for-all.json")
 	_, found := mustRun(t, s, p, scenarios.Options{}).Find("progress-of-quorum: no-leader")
 	require.True(t, found)
@@ -55,7 +56,7 @@ func TestLastingFaultsSpareAQuorum(t *testing.T) {
 		{[]string{"at 0s for 1m0s kill server 6"}, "lasting[0]: at 0s for 1m0s kill server 6: a lasting fault must begin at 0s, have no trigger, and target the leader or one server of the plan"},
 		{[]string{"at 0s for 1m0s kill minority"}, "lasting[0]: at 0s for 1m0s kill minority: a lasting fault must begin at 0s, have no trigger, and target the leader or one server of the plan"},
 	} {
-		p := scenarios.ServersCore().Draw(1)
+		p := library.ServersCore().Draw(1)
 		p.Lasting = nil
 		for _, text := range c.lasting {
 			clause, err := fault.Parse(text)
@@ -72,7 +73,7 @@ func TestLastingFaultsSpareAQuorum(t *testing.T) {
 
 // What lasts goes with what has not begun when a seed branches, and is shrunk as other faults are.
 func TestLastingFaultsBranchAndShrink(t *testing.T) {
-	s := scenarios.ServersCore()
+	s := library.ServersCore()
 	p, err := s.DrawSeed(scenarios.Seed{Root: 1, Branches: []scenarios.Branch{{After: 100, Seed: 2}}})
 	require.NoError(t, err)
 	require.Equal(t, s.Draw(2).Lasting, p.Lasting)

@@ -9,12 +9,13 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 // What ends, ends well: epochs run out of zxids, leaders resign for that and the next ones go
 // on; what clients ask for behind the end of their session is refused.
 func TestEpochsEndWithTheirZxids(t *testing.T) {
-	s := scenarios.Edges()
+	s := library.Edges()
 	full, short, behind := 0, 0, 0
 	for seed := uint64(1); seed <= 4; seed++ {
 		p := s.Draw(seed)

@@ -18,7 +18,7 @@ func TestReadsOfRawClientsMustBeFresh(t *testing.T) {
 	for limit, stale := range map[int]bool{SyncLimit: false, 1000: true} {
 		s := Wire().WithoutFaults()
 		s.Modes = false
-		s.Service = rawZooKeeper(func(c *node.Config) { c.SyncLimit = limit })
+		s.Service = RawZooKeeper(func(c *node.Config) { c.SyncLimit = limit })
 		found := false
 		for seed := uint64(1); seed <= 4 && !found; seed++ { // the seed picks the clients' servers
 			p := s.Draw(seed)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 // oracles says which rules are an oracle of the bug zoo: what has to hold, whoever serves.
@@ -71,7 +72,7 @@ func TestTheFirstWaveIsCaughtByItsOracles(t *testing.T) {
 func TestAnEpochThatNobodyAcceptedLosesWrites(t *testing.T) {
 	p := stored(t, "oracles/first-epoch-ack-counts.json")
 	rules := func() (rules []string) {
-		for _, f := range mustRun(t, scenarios.Handovers(), p, scenarios.Options{}).Findings() {
+		for _, f := range mustRun(t, library.Handovers(), p, scenarios.Options{}).Findings() {
 			rules = append(rules, f.Rule)
 		}
 		return rules
@@ -86,5 +87,5 @@ func TestAnEpochThatNobodyAcceptedLosesWrites(t *testing.T) {
 func TestAnEpochIsAcceptedTwiceBecauseItIsProposedAgain(t *testing.T) {
 	p := stored(t, "bugs/epoch-proposed-again.json")
 	p.Bugs = []string{string(bugs.EpochAcceptedTwice)}
-	require.Empty(t, mustRun(t, scenarios.Handovers(), p, scenarios.Options{}).Findings())
+	require.Empty(t, mustRun(t, library.Handovers(), p, scenarios.Options{}).Findings())
 }

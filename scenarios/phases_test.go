@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -54,7 +55,7 @@ func TestScenariosStayWhereTheySay(t *testing.T) {
 		"retry-storm":     {ops(func(op history.Op) bool { return op.Tries > 1 }), 5},
 	}
 	const seeds = 4
-	for _, s := range slices.Concat(scenarios.Phases(), scenarios.Overloads(), []*scenarios.Scenario{scenarios.Damage()}) {
+	for _, s := range slices.Concat(library.Phases(), library.Overloads(), []*scenarios.Scenario{library.Damage()}) {
 		t.Run(s.Name, func(t *testing.T) {
 			seen := 0
 			for seed := range uint64(seeds) {

@@ -91,7 +91,7 @@ func (d *draft) drawSettings(key, shared rng.Key) {
 		p.Knobs = drawKnobs(shared.Of("knobs"), s.Session)
 	}
 	if s.Modes {
-		p.Modes = drawModes(shared.Of("modes"))
+		p.Modes = DrawModes(shared.Of("modes"))
 	}
 	if len(s.Policies) > 0 {
 		p.Policy = s.Policies[key.Of("policy").Below(uint64(len(s.Policies)))].Name
@@ -213,7 +213,7 @@ func (d *draft) settingsKey(seed uint64) rng.Key {
 		return rng.New(seed).Of(s.Name)
 	}
 	seeds := uint64(defaults.SeedsPerRoot)
-	if s.settings != nil || s.Knobs || s.Modes {
+	if s.DrawSettings != nil || s.Knobs || s.Modes {
 		seeds = seedsPerSettings
 	}
 	return rng.New((max(seed, 1) - 1) / seeds).Of(s.Name).Of("root")

@@ -24,11 +24,11 @@ func (d *draft) forPatterns(seed uint64) *patterns.System {
 	system.UnknownTimeouts = s.unknownGuests
 	system.Defaults, system.HealsQuorum = s.Production, s.Core
 	system.ControlledServers = d.kind.servers.Controlled()
-	if s.detailed && !s.frames && len(d.kind.guests) == 0 {
+	if s.detailed && !s.RecordsFrames && len(d.kind.guests) == 0 {
 		system.RecipeCalls = p.Ops
 	}
-	if s.troubles != nil {
-		system.Tailor = func(key rng.Key, basic []fault.Clause) []fault.Clause { return s.troubles(key, p, basic) }
+	if s.Troubles != nil {
+		system.Tailor = func(key rng.Key, basic []fault.Clause) []fault.Clause { return s.Troubles(key, p, basic) }
 	}
 	if s.System == nil {
 		return system

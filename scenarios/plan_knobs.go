@@ -99,8 +99,10 @@ const (
 	mostWindow   = 1 << 30
 	mostSector   = 1 << 20
 	mostSnapshot = 1 << 30
-	leastFrame   = 1 << 10
 )
+
+// LeastFrame is the least Knobs.MaxFrame.
+const LeastFrame = 1 << 10
 
 func (k Knobs) validate() error {
 	for _, x := range []struct {
@@ -120,8 +122,8 @@ func (k Knobs) validate() error {
 			return fmt.Errorf("knobs: %s is %d; it must be 2 to %d, or be left out", x.name, x.value, mostWindow)
 		}
 	}
-	if k.MaxFrame != 0 && (k.MaxFrame < leastFrame || k.MaxFrame > maxFrame) {
-		return fmt.Errorf("knobs: max_frame is %d; it must be %d to %d, or be left out", k.MaxFrame, leastFrame, maxFrame)
+	if k.MaxFrame != 0 && (k.MaxFrame < LeastFrame || k.MaxFrame > maxFrame) {
+		return fmt.Errorf("knobs: max_frame is %d; it must be %d to %d, or be left out", k.MaxFrame, LeastFrame, maxFrame)
 	}
 	if k.FirstSequence < 0 || k.FirstSequence == math.MaxInt32 {
 		return fmt.Errorf("knobs: first_sequence is %d; it must be 1 to %d, or be left out", k.FirstSequence, math.MaxInt32-1)

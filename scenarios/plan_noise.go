@@ -59,8 +59,8 @@ func (n Noise) validate() error {
 	return nil
 }
 
-// first is the key of the beginning.
-func (n Noise) first() rng.Key { return rng.New(n[0].Key) }
+// First is the key of the beginning.
+func (n Noise) First() rng.Key { return rng.New(n[0].Key) }
 
 // intervals is the noise as the kernel takes it.
 func (n Noise) intervals() []kernel.Noise {

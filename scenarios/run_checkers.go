@@ -230,7 +230,7 @@ func (c *watchChecker) Check(log *history.Log) outcome.Check {
 // adaptToDataLoss leaves out the checkers of the servers, which need one history of transactions. It marks those of locks,
 // barriers and queues, whose nodes are lost too, so that the judge can excuse what the loss explains.
 func (set *CheckerSet) adaptToDataLoss() {
-	ofServers := func(c checkers.Checker) bool { return runchecks.Named(serverCheckers(), c.Name()) != nil }
+	ofServers := func(c checkers.Checker) bool { return runchecks.Named(ServerCheckers(), c.Name()) != nil }
 	set.own, set.service = slices.DeleteFunc(set.own, ofServers), slices.DeleteFunc(set.service, ofServers)
 	set.always = slices.DeleteFunc(set.always, func(c checkers.Checker) bool { return c.Name() != runchecks.ProcessChecker })
 	set.cross = CrossChecks{}
@@ -256,7 +256,7 @@ func (b *binding) withoutUnused(checks []outcome.Check, log *history.Log) []outc
 // The servers' own checkers do not count: the probe client always gives them work. Nor does a failed check of a guest,
 // which can fail by doing nothing at all; a test that accepts that finding has still tested nothing.
 func (b *binding) exercisedProgram(checks []outcome.Check, log *history.Log) bool {
-	guests, ofServers := b.kind.guestClients, append(serverCheckers(), progress.Checker(progress.Bounds{}))
+	guests, ofServers := b.kind.guestClients, append(ServerCheckers(), progress.Checker(progress.Bounds{}))
 	if guests && (slices.ContainsFunc(log.Ops, runchecks.Answered) || runchecks.ClientAssertions(log) > 0) {
 		return true
 	}

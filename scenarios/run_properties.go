@@ -16,8 +16,8 @@ func (s *Scenario) properties() properties.Set {
 	if len(set.OfTree) > 0 {
 		set.Processes = s.processesByNumber()
 	}
-	if s.initial != nil {
-		set.Initial = s.initial.Znodes
+	if s.Initial != nil {
+		set.Initial = s.Initial.Znodes
 	}
 	return set
 }

@@ -111,7 +111,7 @@ func (b *binding) planForRunner() *resolved.Plan {
 			Disk: simdisk.Config{Sync: sim.OrdinaryHDD, Append: p.Knobs.append(), Sector: p.Knobs.Sector}, Survives: b.scenario.service().Survives, Beyond: p.Beyond,
 			Session: time.Duration(p.Session), Duration: time.Duration(p.Duration), DiskImage: p.DiskImage, Roles: b.faultRoles(),
 		},
-		Seed: p.Seed, Key: p.Noise.first(), Root: p.Root, Servers: p.Servers, Clients: p.Clients, Idle: p.Idle,
+		Seed: p.Seed, Key: p.Noise.First(), Root: p.Root, Servers: p.Servers, Clients: p.Clients, Idle: p.Idle,
 		Duration: time.Duration(p.Duration), Date: p.startDate(), Schedule: p.Schedule, Faults: p.Faults, Lasting: p.lasting(), Ops: p.Ops,
 		Rules: b.rules, Driven: p.Driven, AwaitProgress: p.AwaitProgress, FollowSessions: p.FollowSessions, TCPBackoff: p.Knobs.TCPBackoff,
 		AimsAtZooKeeper: p.AimsAtZooKeeper, Lull: p.Lull, Habits: p.Habits,
@@ -124,7 +124,7 @@ func (b *binding) newService(o Options, a runner.Access) runner.Service {
 	service, set, about := s.service(), b.checkers(), p.world()
 	about.Asked, about.Log, about.Marks = o.Asked, a.World.Log, invariant.Collect(b.marks()...)
 	about.Guests, about.hasCommands = b.kind.guestClients, b.kind.commands
-	about.initial, a.World.Log.Initial, about.sweepsByKnob = s.initial, b.initialOf(), len(s.Workloads) > 0
+	about.initial, a.World.Log.Initial, about.sweepsByKnob = s.Initial, b.initialOf(), len(s.Workloads) > 0
 	a.World.Log.ServerWaits = b.awaitsServers()
 	a.World.Log.HoldRules = !b.rules.FewerHoldRules
 	a.World.Log.BroadWaits = b.rules.BroadWaits

@@ -96,13 +96,16 @@ type Scenario struct {
 	Ops func(key rng.Key, client int) []workloads.Op
 	// Workloads, if set, replace Ops and Program: each plan runs one of them.
 	Workloads []Workload
-	// settings draws what a workload may read of a plan before its operations are drawn. variant follows it, and may change
-	// what the servers are. troubles replaces the faults of the menu.
-	settings func(s *Scenario, key rng.Key, p *Plan)
-	variant  func(key rng.Key, p *Plan)
-	troubles func(key rng.Key, p *Plan, usual []fault.Clause) []fault.Clause
-	// adapted marks the result of forPlan. detailed makes programs record deadlines and failures, and frames their packets too.
-	adapted, detailed, frames bool
+	// DrawSettings draws what a workload may read of a plan, before its operations are drawn.
+	DrawSettings func(s *Scenario, key rng.Key, p *Plan)
+	// variant follows it, and may change what the servers are.
+	variant func(key rng.Key, p *Plan)
+	// Troubles, if set, replaces the faults that were drawn from Faults.
+	Troubles func(key rng.Key, p *Plan, usual []fault.Clause) []fault.Clause
+	// RecordsFrames records each packet of the built-in programs.
+	RecordsFrames bool
+	// adapted marks the result of forPlan. detailed makes programs record deadlines and failures.
+	adapted, detailed bool
 	// unknownGuests says that the programs are a user's, so Session is only a guess at their timeouts.
 	unknownGuests bool
 	// Service is what stands in the world; nil is the one this project is about.
@@ -127,8 +130,8 @@ type Scenario struct {
 	Model checkers.Checker
 	// AtEnd records in the history what only the running process can see at the end of a run, for a checker to read.
 	AtEnd []func(end *history.End)
-	// initial is the tree that StartFrom has set; nil is an empty one.
-	initial *initialTree
+	// Initial is the tree that StartFrom has set; nil is an empty one.
+	Initial *initialTree
 	// sessions are the limits that the test has set for its servers.
 	sessions sessionLimits
 	// MinOps is how many operations must succeed for a run to say anything.

@@ -91,7 +91,7 @@ func (d *draft) limitRestarts() {
 		if len(restarts) == 0 {
 			return // the world itself is too large, which Admit reports
 		}
-		i := restarts[p.Noise.first().Of("restarts").Int(uint64(len(p.Faults))).Below(uint64(len(restarts)))]
+		i := restarts[p.Noise.First().Of("restarts").Int(uint64(len(p.Faults))).Below(uint64(len(restarts)))]
 		p.Faults = append(append([]fault.Clause{}, p.Faults[:i]...), p.Faults[i+1:]...) // other plans may share the array
 	}
 }

@@ -56,8 +56,8 @@ func (d *draft) drawWorkload(key, settings rng.Key) {
 	if p.Workload = w.Name; w.Parties > 0 {
 		p.Party = 1 + int(key.Of("party").Below(uint64(w.Parties)))
 	}
-	if s.settings != nil {
-		s.settings(s, settings.Of("settings"), p)
+	if s.DrawSettings != nil {
+		s.DrawSettings(s, settings.Of("settings"), p)
 	}
 	if s.variant != nil {
 		s.variant(settings.Of("settings").Of("kind"), p)

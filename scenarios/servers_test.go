@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 func mustRun(t *testing.T, s *scenarios.Scenario, p *scenarios.Plan, o scenarios.Options) *outcome.Outcome {
@@ -128,7 +129,7 @@ func TestAcknowledgingBeforeSyncIsFound(t *testing.T) {
 // Observers serve, and who counts them in quorums loses writes.
 func TestObserversServeAndCountNowhere(t *testing.T) {
 	slowtest.Mark(t)
-	s := scenarios.Observers()
+	s := library.Observers()
 	for seed := uint64(1); seed <= 100; seed++ {
 		p := s.Draw(seed)
 		p.Bugs = []string{"observers-count"}

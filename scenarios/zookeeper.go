@@ -79,15 +79,15 @@ const (
 	SyncLimit = 4
 )
 
-const (
-	initLimit = 10
-	snapEvery = 60 // few, so that runs see snapshots
-)
+// InitLimit is how many ticks a learner has to join its leader.
+const InitLimit = 10
+
+const snapEvery = 60 // few, so that runs see snapshots
 
 func serverConfig(w World, id node.ID) (node.Config, error) {
 	set, err := bugs.Parse(w.Bugs...)
 	c := node.Config{
-		ID: id, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, SnapEvery: snapEvery, CommitLog: w.CommitLog,
+		ID: id, Tick: Tick, InitLimit: InitLimit, SyncLimit: SyncLimit, SnapEvery: snapEvery, CommitLog: w.CommitLog,
 		FirstCounter: w.FirstCounter, FirstSequence: w.FirstSequence, FirstVersion: w.FirstVersion,
 		ContainerCheck: w.ContainerCheck, SendChunk: w.SendChunk, SendAhead: w.SendAhead, MaxFrame: w.MaxFrame, Version: w.Modes.ZooKeeper,
 		MinSession: cmp.Or(time.Duration(w.knobs.MinSession), minSession), MaxSession: cmp.Or(w.longestSession, usualLongest),
@@ -109,13 +109,13 @@ func serverConfig(w World, id node.ID) (node.Config, error) {
 		c.SnapEvery = w.SnapshotEvery
 	}
 	if err == nil {
-		c.Ensemble, err = quorum.New(0, members(w))
+		c.Ensemble, err = quorum.New(0, Members(w))
 	}
 	return c, err
 }
 
-// members are those that the servers begin with.
-func members(w World) (all []quorum.Member) {
+// Members are those that the servers begin with.
+func Members(w World) (all []quorum.Member) {
 	observers := len(w.Servers) - w.Observers
 	for i, name := range w.Servers {
 		m := quorum.Member{ID: node.ID(i + 1)}
@@ -223,11 +223,11 @@ func (zooKeeperHooks) prepare(b *binding, w runner.Access, about *World) runner.
 		return run
 	}
 	a := &audits{
-		Log: w.World.Log, Key: p.Noise.first().Of("audit"), Servers: p.Servers, Spares: p.Spares > 0, Turns: p.Knobs.Turns,
+		Log: w.World.Log, Key: p.Noise.First().Of("audit"), Servers: p.Servers, Spares: p.Spares > 0, Turns: p.Knobs.Turns,
 		Disks: s.Program == nil && !p.Beyond && !slices.ContainsFunc(p.Faults, losesData),
 	}
 	if p.Knobs.IllegalOneIn != 0 {
-		a.Illegal = &simserver.IllegalMessages{Key: p.Noise.first().Of("illegal messages"), OneIn: uint64(p.Knobs.IllegalOneIn)}
+		a.Illegal = &simserver.IllegalMessages{Key: p.Noise.First().Of("illegal messages"), OneIn: uint64(p.Knobs.IllegalOneIn)}
 	}
 	if p.Modes.Identities {
 		a.Certificate = certificateOf
@@ -244,7 +244,7 @@ func (b *binding) programs(w World) *runner.Programs {
 	}
 	return &runner.Programs{
 		Program: s.Program, Policy: b.plan.Policy, Servers: serverAddrs(w.Servers), Session: w.Session, Marks: w.Marks,
-		WatchBytes: func() int { return watchBytes(w) }, Detailed: s.detailed, Frames: s.frames, ReadOnly: w.Modes.ReadOnly,
+		WatchBytes: func() int { return watchBytes(w) }, Detailed: s.detailed, Frames: s.RecordsFrames, ReadOnly: w.Modes.ReadOnly,
 	}
 }
 

@@ -41,7 +41,7 @@ func apacheOnBuiltIn() *Scenario {
 		Name:    "apache",
 		Summary: "three or five unmodified servers of Apache ZooKeeper, with faults at the leader and at followers that synchronize (needs Java and ZooKeeper)",
 		Servers: fewVoters, Clients: 3, Duration: 10 * time.Second, Settle: 3 * time.Second, Session: 4 * time.Second,
-		Checkers: serverCheckers(), MinOps: 6, Policies: client.Policies(), settings: drawApacheSettings, troubles: drawWith(patterns.ForApache),
+		Checkers: ServerCheckers(), MinOps: 6, Policies: client.Policies(), DrawSettings: drawApacheSettings, Troubles: drawWith(patterns.ForApache),
 	}
 	s.Faults = fault.Menu{
 		Servers: s.Servers, Clients: s.Clients, Max: 2, From: time.Second, Until: 8 * time.Second, Session: SyncLimit * Tick,
@@ -119,9 +119,9 @@ func (s *Scenario) OnApache() error {
 
 func (s *Scenario) fitsApache() error {
 	switch service := s.service(); {
-	case service.guestServers() || service.definesOperations() || service.Raw || s.frames:
+	case service.guestServers() || service.definesOperations() || service.Raw || s.RecordsFrames:
 		return errors.New("only the built-in ZooKeeper servers, used through a client library, can be replaced by Apache's")
-	case s.initial != nil:
+	case s.Initial != nil:
 		return errors.New("imported data needs the built-in servers; Apache's start empty")
 	}
 	return apacheHooks{}.admit(&Plan{Servers: s.Servers, Observers: s.Observers, Spares: s.Spares})
@@ -187,7 +187,7 @@ func (h apacheHooks) prepare(b *binding, w runner.Access, about *World) runner.H
 func (b *binding) apacheSettings(hosts []string) apache.Settings {
 	k, m := b.plan.Knobs, b.plan.Modes
 	return apache.Settings{
-		Hosts: hosts, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit,
+		Hosts: hosts, Tick: Tick, InitLimit: InitLimit, SyncLimit: SyncLimit,
 		SnapCount: k.SnapshotEvery, CommitLogCount: k.CommitLog, ContainerCheck: time.Duration(k.ContainerCheck),
 		MinSession: time.Duration(k.MinSession), MaxSession: cmp.Or(min(time.Duration(k.MaxSession), b.longestSession()), b.longestSession()),
 		SkipACL: m.SkipACL, ReadOnly: m.ReadOnly, LocalSessions: m.LocalSessions, UpgradeSessions: m.UpgradeSessions,
@@ -218,7 +218,7 @@ func (apacheHooks) conclude(set *CheckerSet, log *history.Log, out *outcome.Outc
 	apache.NameSkippedReplies(log, out)
 	run.UnseenExpiry = func(f outcome.Finding) bool { return apache.NeedsUnseenExpiry(log, f) }
 	broken := slices.ContainsFunc(out.Checks, func(c outcome.Check) bool {
-		return runchecks.Named(serverCheckers(), c.Name) != nil && (c.Verdict == outcome.Fail || c.Verdict == outcome.Unknown)
+		return runchecks.Named(ServerCheckers(), c.Name) != nil && (c.Verdict == outcome.Fail || c.Verdict == outcome.Unknown)
 	})
 	if !broken { // a test of a user's program is not failed by what the ensemble gets over
 		run.TransientServer = func(f outcome.Finding) bool { return set.kind.guestClients && apache.IsTransient(f.Signature) }
@@ -236,7 +236,7 @@ func (apacheHooks) conclude(set *CheckerSet, log *history.Log, out *outcome.Outc
 
 // dependOnApache makes Apache's servers of the ensemble that runs beside the user's. They are not checked.
 func (s *Scenario) dependOnApache() error {
-	if s.initial != nil {
+	if s.Initial != nil {
 		return errors.New("imported data needs the built-in servers; Apache's start empty")
 	}
 	classPath, err := apachezk.ClassPath()

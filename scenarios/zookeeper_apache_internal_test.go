@@ -77,7 +77,7 @@ func TestTheSweepDrawsValidPlansThatCorrectServersPass(t *testing.T) {
 	}
 	require.Len(t, drawn, 9, "four faults at disk calls and at writes, and a stall at a lock")
 
-	s, withModes := apacheSweepOnBuiltIn(), rawZooKeeper()
+	s, withModes := apacheSweepOnBuiltIn(), RawZooKeeper()
 	s.Fix, s.Service = withoutCrashPoints, ZooKeeper()
 	s.Service.Server, s.Service.Marks = withModes.Server, append(withModes.Marks, node.ReconfigMarks()...)
 	for seed := range uint64(16) {
@@ -116,7 +116,7 @@ func TestASeedKeepsItsPlanOnApache(t *testing.T) {
 func TestWhatApachesServersCannotDoIsRefused(t *testing.T) {
 	require.ErrorContains(t, Wire().OnApache(), "through a client library")
 	require.ErrorContains(t, Reconfig().OnApache(), "spares")
-	require.NoError(t, Observers().fitsApache())
+	require.NoError(t, Ensemble("observers", 3, 2).fitsApache())
 	require.ErrorContains(t, Ensemble("alone", 1, 0).OnApache(), "at least 2")
 
 	p := apacheOnBuiltIn().Draw(1)

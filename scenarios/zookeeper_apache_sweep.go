@@ -26,7 +26,7 @@ func ApacheSweep() (*Scenario, error) {
 func apacheSweepOnBuiltIn() *Scenario {
 	s := apacheOnBuiltIn()
 	s.Name, s.Summary = "apache-sweep", "unmodified servers of Apache ZooKeeper, with faults at any step of an election, a synchronization, a snapshot or a reconfiguration (needs Java and ZooKeeper)"
-	s.settings, s.variant, s.troubles = drawSweepSettings, drawSweepVariant, drawWith(patterns.Sweep)
+	s.DrawSettings, s.variant, s.Troubles = drawSweepSettings, drawSweepVariant, drawWith(patterns.Sweep)
 	calls, writers := s.workloadOf(&Plan{Workload: "calls"}), s.workloadOf(&Plan{Workload: "writers"})
 	writers.Draw = withReconfigs(writers.Draw)
 	s.Workloads = append(s.Workloads,
@@ -87,7 +87,7 @@ func (m Modes) admitToSweep() error {
 
 func withReconfigs(draw func(rng.Key, *Plan) []workloads.Op) func(rng.Key, *Plan) []workloads.Op {
 	return func(key rng.Key, p *Plan) []workloads.Op {
-		about := p.forPatterns()
+		about := p.ForPatterns()
 		if about.Ops = draw(key, p); !p.Modes.Reconfig {
 			return about.Ops
 		}

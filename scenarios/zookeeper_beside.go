@@ -39,7 +39,7 @@ func (b *binding) withEnsemble(a runner.Access, about *World) (*Service, runner.
 	if service.Server != nil {
 		return &service, runner.NoHooks{}
 	}
-	settings := apache.Settings{Release: apachezk.Release(), Hosts: hosts, Tick: Tick, InitLimit: initLimit, SyncLimit: SyncLimit, Rules: b.rules}
+	settings := apache.Settings{Release: apachezk.Release(), Hosts: hosts, Tick: Tick, InitLimit: InitLimit, SyncLimit: SyncLimit, Rules: b.rules}
 	settings.LocalSessions = b.plan.Modes.LocalSessions && b.hasGuestModes()
 	world := apache.World{Sim: a.World, Settle: s.Settle, Pass: a.Pass, Report: a.Report, Warn: a.Warn}
 	return &service, besideApache{Beside: apache.NewBeside(settings, world)}

@@ -116,8 +116,8 @@ func (set *CheckerSet) byNarrowWindow() judge.Selection {
 	return func(f outcome.Finding) bool { return f.Signature == "progress-of-quorum: server-left-out" }
 }
 
-// rawModel is the reference model of the servers that raw clients use.
-func rawModel() model.Config {
+// RawModel is the reference model of the servers that raw clients use.
+func RawModel() model.Config {
 	return model.Config{ExtendedTypes: true, MinSession: minSession, MaxSession: usualLongest}
 }
 
@@ -130,13 +130,13 @@ func (p *Plan) Bounds() progress.Bounds {
 		}
 	}
 	return progress.Bounds{
-		Tick: Tick, SyncLimit: SyncLimit * Tick, InitLimit: initLimit * Tick,
+		Tick: Tick, SyncLimit: SyncLimit * Tick, InitLimit: InitLimit * Tick,
 		Session: max(time.Duration(asked), minSession), Append: time.Duration(p.Knobs.Append),
 	}
 }
 
 // The knobs within which the servers' timeouts leave room for progress. To join a leader, a server makes dozens of appends
-// and a few round trips, within initLimit.
+// and a few round trips, within InitLimit.
 const (
 	slowestAppend = clock.Span(20 * time.Millisecond)
 	leastPatience = clock.Span(50 * time.Millisecond) // of TCP, with a dial or an unanswered segment

@@ -7,13 +7,13 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/node/sasl"
-	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/simserver"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim"
@@ -29,29 +29,16 @@ func Wire() *Scenario {
 	s := Servers()
 	s.Name = "wire"
 	s.Summary = "three servers, three raw clients that use all of the protocol: every reply, Stat and event is checked against the reference model, under every fault"
-	s.Service = rawZooKeeper()
+	s.Service = RawZooKeeper()
 	s.Modes = true
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.Draw(key, client, 120, s.Duration) }
-	s.Checkers = append(serverCheckers(), checkers.Replies(rawModel(), clientAddress))
+	s.Checkers = append(ServerCheckers(), checkers.Replies(RawModel(), ClientAddress))
 	return s
 }
 
-// Edges is Wire where things end: in half of all plans an epoch has only a few zxids, and
-// clients ask for more behind the end of their session.
-func Edges() *Scenario {
-	s := Wire()
-	s.Name, s.Modes, s.ShortEpochs = "edges", false, true
-	// An epoch that runs out of zxids has no leader for a moment, and every session gets its whole
-	// timeout anew: this long it takes until none is left that ends, and nobody writes any more.
-	s.Settle = 16 * time.Second
-	s.Summary = "wire at its limits: epochs that run out of zxids, and requests after their session has closed"
-	s.Ops = func(key rng.Key, client int) []workloads.Op { return raw.DrawEdges(key, client, 120, s.Duration) }
-	return s
-}
-
-// rawZooKeeper is the replicated service of this project, with TTL nodes, used by raw
+// RawZooKeeper is the replicated service of this project, with TTL nodes, used by raw
 // clients. Its servers may have further settings.
-func rawZooKeeper(settings ...func(*node.Config)) *Service {
+func RawZooKeeper(settings ...func(*node.Config)) *Service {
 	s := ZooKeeper()
 	s.Raw, s.ClientMarks, s.hasAllModes = true, nil, true
 	s.Marks = append(s.Marks, node.ModeMarks()...)
@@ -82,7 +69,7 @@ func rawZooKeeper(settings ...func(*node.Config)) *Service {
 		cross := crossCheckZooKeeper(in, p)
 		if !p.Beyond && p.Knobs.hindrance() == "" {
 			sweep := max(rawSweep, time.Duration(p.Knobs.ContainerCheck))
-			cross.Checkers = append(cross.Checkers, checkers.Containers(p.model(), clientAddress, sweep), checkers.Freshness(clientAddress, rawLag(in, p)))
+			cross.Checkers = append(cross.Checkers, checkers.Containers(p.model(), ClientAddress, sweep), checkers.Freshness(ClientAddress, rawLag(in, p)))
 		}
 		return cross
 	}
@@ -104,8 +91,8 @@ func rawLag(s *Scenario, p *Plan) time.Duration {
 // rawSweep is how often the servers of raw clients look for empty containers.
 const rawSweep = 2 * time.Second
 
-// clientAddress is from where a client speaks.
-func clientAddress(client int) string {
+// ClientAddress is from where a client speaks.
+func ClientAddress(client int) string {
 	if client == runchecks.ProbeClient {
 		return resolved.ProbeHost
 	}
@@ -165,23 +152,6 @@ func Reconfig() *Scenario {
 	return s
 }
 
-// WireReconfig is Reconfig with raw clients: what they are answered, and shown of the members, is
-// judged against the reference model.
-func WireReconfig() *Scenario {
-	s := Reconfig()
-	s.Name = "wire-reconfig"
-	s.Summary = "three servers, two that may join, three raw clients of which two change the members: every reply, Stat and event is checked against the reference model, under every fault"
-	clients := rawZooKeeper()
-	s.Service.Raw, s.Service.ClientMarks, s.Service.Client, s.Service.Probe = true, nil, clients.Client, clients.Probe
-	s.Ops = func(key rng.Key, client int) []workloads.Op {
-		return raw.DrawReconfigs(key, client, s.Clients, s.Servers, 100, s.Duration)
-	}
-	cfg := rawModel()
-	cfg.ExtendedTypes, cfg.SuperDigest, cfg.Reconfig, cfg.LeastVoters, cfg.Members = false, raw.SuperDigest, true, 1, simserver.MemberLines(s.Servers-s.Spares)
-	s.Checkers = append(serverCheckers(), checkers.Replies(cfg, clientAddress))
-	return s
-}
-
 // reconfigurable makes the members of a service change: by anybody, or if its clients are raw,
 // by who is above the ACLs.
 func reconfigurable(s *Service) *Service {
@@ -196,21 +166,24 @@ func reconfigurable(s *Service) *Service {
 	return s
 }
 
-// apiMembers changes the members in every way, and aims its faults at the changes. One is in progress for a few
-// milliseconds, so faults at random times almost never meet it.
-func apiMembers() *Scenario {
-	s := Ensemble("api-members", 5, 0)
-	s.Summary = "every kind of reconfig, also to hierarchical quorums, with crashes, partitions and elections while it is in progress"
-	s.Spares, s.Service, s.Ops, s.MinOps, s.Faults.Max = 2, rawZooKeeper(), nil, 6, 2
-	s.Service.Marks = append(ZooKeeper().Marks, node.ReconfigMarks()...)
-	s.Faults.Kinds = slices.DeleteFunc(s.Faults.Kinds, fault.Kind.Damages) // the fault budget knows only majorities
-	s.settings = func(_ *Scenario, _ rng.Key, p *Plan) { p.Modes.Reconfig = true }
-	s.Workloads = []Workload{{Name: "raw", Use: checkReplies, Draw: func(key rng.Key, p *Plan) []workloads.Op {
-		return raw.DrawChanges(key, p.Clients, p.Servers, time.Duration(p.Duration))
-	}}}
-	s.troubles = func(key rng.Key, p *Plan, usual []fault.Clause) []fault.Clause {
-		return patterns.DuringReconfigs(key, p.forPatterns(), p.Clients, usual)
+// model returns the settings of the reference model for the servers of raw clients.
+func (p *Plan) model() model.Config {
+	cfg := RawModel()
+	cfg.EnforceQuota, cfg.Version = p.Modes.Quotas, p.Modes.ZooKeeper
+	cfg.SkipACL, cfg.NeverUsed = p.Modes.SkipACL, time.Duration(p.Knobs.NeverUsed)
+	if p.Modes.Identities {
+		cfg.SASLUsers, cfg.SASLSuperUser, cfg.Certificate = workloads.SASLUsers(), workloads.SASLSuperUser, certificateOf
 	}
-	s.Fix, s.Weight = drawLimits, 3
-	return s
+	switch {
+	case p.Modes.Reconfig:
+		cfg.SuperDigest, cfg.Reconfig, cfg.LeastVoters, cfg.Members = raw.SuperDigest, true, 1, simserver.MemberLines(p.Servers-p.Spares)
+	case p.Modes.Growing:
+		cfg.File = func(_, start int) string { return simserver.Edited(Members(p.world()), start).Lines() }
+	}
+	return cfg
+}
+
+// CheckReplies adds the reference model.
+func CheckReplies(s *Scenario, p *Plan) {
+	s.Checkers = append(s.Checkers, checkers.Replies(p.model(), ClientAddress))
 }

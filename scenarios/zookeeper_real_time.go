@@ -111,7 +111,7 @@ func (p *Plan) inRealTime() *Plan {
 func (set *CheckerSet) leaveOutServers() {
 	ofServers := func(c checkers.Checker) bool {
 		_, watches := c.(*watchChecker)
-		return watches || runchecks.Named(serverCheckers(), c.Name()) != nil
+		return watches || runchecks.Named(ServerCheckers(), c.Name()) != nil
 	}
 	set.own, set.service = slices.DeleteFunc(set.own, ofServers), slices.DeleteFunc(set.service, ofServers)
 	set.always, set.cross = slices.DeleteFunc(set.always, ofServers), CrossChecks{}

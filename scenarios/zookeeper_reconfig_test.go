@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 	raw "github.com/zoobreak/zoobreak/workloads/wire"
 )
 
@@ -67,7 +68,7 @@ func TestEachHalfOfAChangeIsNeeded(t *testing.T) {
 func TestTheModelJudgesChangesOfMembers(t *testing.T) {
 	t.Parallel()
 	slowtest.Mark(t)
-	s := scenarios.WireReconfig()
+	s := library.WireReconfig()
 	for seed := uint64(1); seed <= 4; seed++ {
 		out := mustRun(t, s, s.Draw(seed), scenarios.Options{})
 		require.Equal(t, outcome.Pass, out.Verdict, "seed %d: %v", seed, out.Checks)
@@ -76,7 +77,7 @@ func TestTheModelJudgesChangesOfMembers(t *testing.T) {
 		"O16-semantic-model: reconfig ends otherwise": {SuperDigest: raw.SuperDigest, Members: []string{"server.1=server-1:2888:3888"}},
 		"O16-semantic-model: reconfig":                {SuperDigest: raw.SuperDigest, Reconfig: true, Members: []string{"server.9=server-9:2888:3888;1"}},
 	} {
-		s := scenarios.WireReconfig()
+		s := library.WireReconfig()
 		s.Checkers = []checkers.Checker{checkers.Replies(cfg, func(int) string { return "10.0.1.1" })}
 		found := false
 		for seed := uint64(1); seed <= 4; seed++ {

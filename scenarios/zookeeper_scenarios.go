@@ -19,22 +19,18 @@ import (
 // fewVoters is the smallest ensemble that survives a failure.
 const fewVoters = 3
 
-// serverCheckers check the servers.
-func serverCheckers() []checkers.Checker {
+// ServerCheckers check the servers.
+func ServerCheckers() []checkers.Checker {
 	return []checkers.Checker{checkers.Agreement(), checkers.Durability(), checkers.Liveness(runchecks.ProbeClient)}
 }
 
 // lockCheckers check the servers, and what a lock on it promises.
 func lockCheckers() []checkers.Checker {
-	return append(serverCheckers(), checkers.Effects(), checkers.FencedEffects(), checkers.Belief(), checkers.Phantom(), checkers.Orphan(), checkers.Lock())
+	return append(ServerCheckers(), checkers.Effects(), checkers.FencedEffects(), checkers.Belief(), checkers.Phantom(), checkers.Orphan(), checkers.Lock())
 }
 
 // Servers is three servers and three built-in writers, under every fault.
 func Servers() *Scenario { return Ensemble("servers", 3, 0) }
-
-// Observers is Servers with two more servers that have no vote. Clients use them as they
-// use the others.
-func Observers() *Scenario { return Ensemble("observers", 3, 2) }
 
 // Ensemble is voters, observers and three built-in writers, under every fault.
 func Ensemble(name string, voters, observers int) *Scenario {
@@ -48,12 +44,12 @@ func Ensemble(name string, voters, observers int) *Scenario {
 		Servers: voters + observers, Observers: observers, Clients: 3,
 		Duration: 20 * time.Second, Settle: 12 * time.Second, Session: 4 * time.Second,
 		Knobs:    true,
-		Checkers: serverCheckers(),
+		Checkers: ServerCheckers(),
 		MinOps:   10,
 	}
 	s.Faults = fault.Menu{
 		Servers: s.Servers, Clients: 3, Stages: patterns.Stages, Max: 8, From: 2 * time.Second, Until: 18 * time.Second, Session: s.Session,
-		Kinds: everyKind(), Events: fault.EveryServerEvent(), Limits: []time.Duration{2 * Tick, SyncLimit * Tick, initLimit * Tick},
+		Kinds: everyKind(), Events: fault.EveryServerEvent(), Limits: []time.Duration{2 * Tick, SyncLimit * Tick, InitLimit * Tick},
 	}
 	if s.Servers == 1 {
 		s.Faults.Kinds = slices.DeleteFunc(s.Faults.Kinds, needsCompany)
@@ -126,11 +122,8 @@ func Lock(program Program) *Scenario {
 // This does not compile unless the patterns are timed for the servers' settings.
 var _ = [1]bool{}[patterns.PeerTimeout-SyncLimit*Tick]
 
-func (s *Scenario) ensemble() patterns.Ensemble {
-	return patterns.Ensemble{Servers: &s.Servers, Session: &s.Session}
-}
-
-func (p *Plan) forPatterns() patterns.Plan {
+// ForPatterns describes the plan to the patterns that draw a scenario's Troubles.
+func (p *Plan) ForPatterns() patterns.Plan {
 	return patterns.Plan{
 		Servers: p.Servers, Observers: p.Observers, Spares: p.Spares, ClientsStart: clock.Span(resolved.WarmUp), Duration: p.Duration, Session: p.Session,
 		ReadOnly: p.Modes.ReadOnly, Upgrade: p.Modes.ZooKeeper != "", Ops: p.Ops,
@@ -140,7 +133,7 @@ func (p *Plan) forPatterns() patterns.Plan {
 // drawWith makes a pattern the troubles of a scenario.
 func drawWith(draw func(rng.Key, patterns.Plan, []fault.Clause) []fault.Clause) func(rng.Key, *Plan, []fault.Clause) []fault.Clause {
 	return func(key rng.Key, p *Plan, usual []fault.Clause) []fault.Clause {
-		return draw(key, p.forPatterns(), usual)
+		return draw(key, p.ForPatterns(), usual)
 	}
 }
 
@@ -155,7 +148,7 @@ func Calls() *Scenario {
 	s.Ops = func(key rng.Key, client int) []workloads.Op {
 		return workloads.DrawCalls(key, client, 60, s.Duration-4*time.Second) // clocks that a fault has held up come later to its end
 	}
-	s.Checkers = append(serverCheckers(), checkers.Calls())
+	s.Checkers = append(ServerCheckers(), checkers.Calls())
 	return s
 }
 
@@ -166,7 +159,7 @@ func API(name, summary string, all ...Workload) *Scenario {
 	s.Name, s.Summary, s.Workloads, s.Ops = name, summary, all, nil
 	s.Clients, s.Checkers, s.MinOps, s.Partial = 5, nil, 5, true
 	s.Outside, s.OldNodes, s.Faults.Acquires, s.detailed = true, true, true, true
-	s.Policies, s.settings, s.troubles = client.Policies(), drawSession, drawWith(patterns.AtOperations)
+	s.Policies, s.DrawSettings, s.Troubles = client.Policies(), drawSession, drawWith(patterns.AtOperations)
 	s.Program = s.forPlan(&Plan{Workload: all[0].Name, Party: all[0].Parties}).Program // plans replace it
 	return s
 }
@@ -178,20 +171,12 @@ func drawSession(_ *Scenario, key rng.Key, p *Plan) {
 	}
 }
 
-// ServersCore is five servers of which in the end only a quorum is healed. Where all come back, a
-// server that waits for one too many gets it in the end, and nobody notices.
-func ServersCore() *Scenario {
-	s := Ensemble("servers-core", 5, 0)
-	s.Summary = "five servers of which one or two stay faulty to the end, three built-in clients that write: the others must elect a leader and commit, within their configured timeouts"
-	s.Core = true
-	s.Settle = coreTime(s.Session)
-	s.Checkers = []checkers.Checker{checkers.Agreement(), checkers.Durability(), checkers.CoreLiveness(runchecks.ProbeClient)}
-	return s
-}
-
-// coreTime is how long a quorum may take to be of use again: (1) it notices that its leader is silent;
-// (2) it elects a server that is broken, and waits for it in vain; (3) it elects another one, which is
-// joined; (4) a client of a server that is lost finds one that serves.
-func coreTime(session time.Duration) time.Duration {
-	return SyncLimit*Tick + initLimit*Tick + initLimit*Tick + session
+// FitOneServer removes what needs a second server.
+func (p *Plan) FitOneServer() {
+	p.Faults = slices.DeleteFunc(p.Faults, func(c fault.Clause) bool { return needsCompany(c.Kind) || p.validateFault(c) != nil })
+	for i := range p.Ops {
+		if p.Ops[i].Do == "resend" { // checkers tell the two requests apart by their servers
+			p.Ops[i].Do = "send"
+		}
+	}
 }

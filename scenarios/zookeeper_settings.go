@@ -32,8 +32,8 @@ type Modes struct {
 	Import    string       `json:"import,omitempty"`    // hash of the znodes that the run starts from; see Scenario.StartFrom
 }
 
-// drawModes leaves each alone in two of three plans.
-func drawModes(key rng.Key) (m Modes) {
+// DrawModes leaves each alone in two of three plans.
+func DrawModes(key rng.Key) (m Modes) {
 	m.ReadOnly = key.Of("read only").Chance(1, 3)
 	m.LocalSessions = key.Of("local sessions").Chance(1, 3)
 	m.UpgradeSessions = m.LocalSessions && key.Of("upgrade").Chance(2, 3)
@@ -82,7 +82,7 @@ func (s *Scenario) StartFrom(nodes []tree.Stored) error {
 	if err != nil {
 		return err
 	}
-	s.initial = initial
+	s.Initial = initial
 	s.alsoFix(func(p *Plan) {
 		p.Modes.Import = initial.Hash
 		p.Knobs.Window, p.Knobs.SendChunk = 0, 0 // their drawn values are sized for a nearly empty tree
@@ -94,8 +94,8 @@ func (s *Scenario) StartFrom(nodes []tree.Stored) error {
 func (b *binding) initialOf() *history.Initial {
 	p := b.plan
 	initial := &history.Initial{Version: p.Modes.ZooKeeper, MaxSessions: p.Knobs.maxSessions(p.Servers, b.longestSession())}
-	if b.scenario.initial != nil {
-		initial.Znodes = b.scenario.initial.Znodes
+	if b.scenario.Initial != nil {
+		initial.Znodes = b.scenario.Initial.Znodes
 	} else if initial.Version == "" && initial.MaxSessions == nil {
 		return nil
 	}
@@ -110,10 +110,10 @@ func (b *binding) admitModes() error {
 	case err != nil || v != m.ZooKeeper && !m.ZooKeeper.IsLegacy():
 		return fmt.Errorf("modes.zookeeper is %q; it must be a known release, such as %s", m.ZooKeeper, wire.DefaultVersion)
 	case m.Import == "":
-	case s.initial == nil:
+	case s.Initial == nil:
 		return fmt.Errorf("modes.import: the plan starts from imported znodes, and scenario %s imports none", s.Name)
-	case m.Import != s.initial.Hash:
-		return fmt.Errorf("modes.import: the plan starts from imported znodes with the hash %q, and those of the test have %q; restore that data, or remove the field to run the plan on the present data", m.Import, s.initial.Hash)
+	case m.Import != s.Initial.Hash:
+		return fmt.Errorf("modes.import: the plan starts from imported znodes with the hash %q, and those of the test have %q; restore that data, or remove the field to run the plan on the present data", m.Import, s.Initial.Hash)
 	}
 	return nil
 }

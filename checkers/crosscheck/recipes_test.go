@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 // withoutOrder are the recipes that promise no order, and why.
@@ -98,7 +99,7 @@ func replayed(t *testing.T, file string) (*outcome.Outcome, map[string]int) {
 	require.NoError(t, err)
 	plan, err := scenarios.ParsePlan(b)
 	require.NoError(t, err)
-	all := append(catalogue.All(), scenarios.Calls(), scenarios.RetryStorm())
+	all := append(catalogue.All(), scenarios.Calls(), library.RetryStorm())
 	i := slices.IndexFunc(all, func(s *scenarios.Scenario) bool { return s.Name == plan.Scenario })
 	require.GreaterOrEqual(t, i, 0, file)
 	return judged(t, all[i], plan, 0)

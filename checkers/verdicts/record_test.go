@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -114,7 +115,7 @@ func recordAll(t *testing.T) {
 	for name, p := range allSaved(t, "testdata/bugs") {
 		keep(name, byName(t, p.Scenario), p)
 	}
-	for _, s := range []*scenarios.Scenario{scenarios.Calls(), scenarios.Wire(), scenarios.WireReconfig(), scenarios.Servers(), scenarios.Reconfig()} {
+	for _, s := range []*scenarios.Scenario{scenarios.Calls(), scenarios.Wire(), library.WireReconfig(), scenarios.Servers(), scenarios.Reconfig()} {
 		for seed := uint64(1); seed <= right; seed++ {
 			keep(fmt.Sprint(s.Name, "-", seed), s, s.Draw(seed))
 		}
@@ -179,7 +180,7 @@ func byName(t *testing.T, name string) *scenarios.Scenario {
 
 var known = sync.OnceValue(func() []*scenarios.Scenario {
 	all := []*scenarios.Scenario{
-		scenarios.Calls(), scenarios.Servers(), scenarios.ServersCore(), scenarios.Observers(), scenarios.Handovers(), scenarios.Damage(), scenarios.Wire(), scenarios.Edges(), scenarios.Reconfig(), scenarios.WireReconfig(),
+		scenarios.Calls(), scenarios.Servers(), library.ServersCore(), library.Observers(), library.Handovers(), library.Damage(), scenarios.Wire(), library.Edges(), scenarios.Reconfig(), library.WireReconfig(),
 	}
-	return slices.Concat(all, scenarios.Phases(), scenarios.Overloads(), catalogue.All())
+	return slices.Concat(all, library.Phases(), library.Overloads(), catalogue.All())
 })

@@ -5,13 +5,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 // Some plans of replication have one server, and no strategy may give them faults of others.
 func TestStrategiesKeepToTheServersOfAPlan(t *testing.T) {
 	t.Parallel()
-	s, single := scenarios.General()[0], 0
+	s, single := library.General()[0], 0
 	for seed := range uint64(200) {
 		if s.Draw(seed).Servers > 1 {
 			continue

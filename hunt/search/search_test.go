@@ -14,13 +14,14 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
 func some() []*scenarios.Scenario {
-	return []*scenarios.Scenario{scenarios.Servers(), scenarios.Handovers(), scenarios.Wire()}
+	return []*scenarios.Scenario{scenarios.Servers(), library.Handovers(), scenarios.Wire()}
 }
 
 // pretend is an outcome that hangs on the plan alone.
@@ -155,7 +156,7 @@ func TestAPortfolioDrawsNoPlanTwice(t *testing.T) {
 
 // Priorities hold links and stages back in a run, and add nothing to a scenario that need not bear it.
 func TestPrioritiesTakeEffect(t *testing.T) {
-	s, mattered := scenarios.Handovers(), map[string]int{}
+	s, mattered := library.Handovers(), map[string]int{}
 	s.Faults.Kinds = []fault.Kind{fault.SlowLink, fault.Stall}
 	for seed := range uint64(5) {
 		p, drawn := deck{}.priorities(s, seed), s.Draw(seed).Faults
@@ -262,7 +263,7 @@ func TestPlansThatAreDrawnAnewAreAdmitted(t *testing.T) {
 	bare := scenarios.Servers()
 	bare.Ops, bare.Faults.Stages, bare.Faults.Kinds = nil, nil, []fault.Kind{fault.Kill, fault.Pause}
 	short := scenarios.Guests("short", 1, 1, 200*time.Millisecond, 600*time.Millisecond, func(*guest.Process, []workloads.Op) {})
-	for _, s := range append(scenarios.Phases(), bare, short, scenarios.Ensemble("one", 1, 0), scenarios.ServersCore()) {
+	for _, s := range append(library.Phases(), bare, short, scenarios.Ensemble("one", 1, 0), library.ServersCore()) {
 		for seed := range uint64(6) {
 			for _, p := range []*scenarios.Plan{deck{}.dense(s, seed), deck{}.aftershocks(s, seed)} {
 				require.NoError(t, p.Validate(), "%s, %s", s.Name, p.Seed)

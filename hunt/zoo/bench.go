@@ -12,21 +12,22 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 // Scenarios are those in which every bug is hunted: the exact ones about the service, each with all that it
 // can do. A general scenario has the shares of time of those that were folded into it.
 func Scenarios() []*scenarios.Scenario {
-	general, folded := scenarios.General(), map[string]float64{}
-	for _, s := range scenarios.Phases() {
+	general, folded := library.General(), map[string]float64{}
+	for _, s := range library.Phases() {
 		folded[s.FoldedInto]++
 	}
 	for _, s := range general {
 		s.Weight = 1 + folded[s.Name]
 	}
 	return append([]*scenarios.Scenario{
-		scenarios.Servers(), scenarios.Handovers(), scenarios.Observers(), scenarios.Reconfig(),
-		scenarios.Wire(), scenarios.WireReconfig(), scenarios.Edges(), scenarios.Calls(), scenarios.ServersCore(),
+		scenarios.Servers(), library.Handovers(), library.Observers(), scenarios.Reconfig(),
+		scenarios.Wire(), library.WireReconfig(), library.Edges(), scenarios.Calls(), library.ServersCore(),
 	}, general...)
 }
 

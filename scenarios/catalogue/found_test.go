@@ -1,13 +1,13 @@
-package catalogue
+package catalogue_test
 
 import (
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/catalogue"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 )
 
 // Each plan under testdata/found once broke a recipe, a client or a server, or made a judge find
@@ -17,11 +17,7 @@ func TestWhatWasFoundStaysFixed(t *testing.T) {
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 	for _, file := range files {
-		plan := load(t, file)
-		all := slices.Concat(All(), API(), scenarios.General())
-		i := slices.IndexFunc(all, func(s *scenarios.Scenario) bool { return s.Name == plan.Scenario })
-		require.GreaterOrEqual(t, i, 0, "%s is of scenario %q, and there is none", file, plan.Scenario)
-		out := run(t, all[i], plan)
+		out := catalogue.RunFile(t, library.Find, file)
 		require.Empty(t, out.Findings(), file)
 		require.Positive(t, out.Ops, file)
 	}
@@ -33,10 +29,6 @@ func TestWhatIsOpenIsOpenStill(t *testing.T) {
 	files, err := filepath.Glob(filepath.Join("testdata", "open", "*.json"))
 	require.NoError(t, err)
 	for _, file := range files {
-		plan := load(t, file)
-		all := slices.Concat(All(), API(), scenarios.General())
-		i := slices.IndexFunc(all, func(s *scenarios.Scenario) bool { return s.Name == plan.Scenario })
-		require.GreaterOrEqual(t, i, 0, "%s is of scenario %q, and there is none", file, plan.Scenario)
-		require.NotEmpty(t, run(t, all[i], plan).Findings(), "%s shows nothing any more: move it to testdata/found", file)
+		require.NotEmpty(t, catalogue.RunFile(t, library.Find, file).Findings(), "%s shows nothing any more: move it to testdata/found", file)
 	}
 }

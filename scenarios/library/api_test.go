@@ -22,7 +22,7 @@ import (
 // The scenarios that cover the API pass, and their saved histories get the same results as the runs.
 func TestAPIScenariosPass(t *testing.T) {
 	slowtest.Mark(t)
-	for _, s := range append(scenarios.General(), catalogue.API()...) {
+	for _, s := range append(library.General(), catalogue.API()...) {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
 			for seed := range uint64(slowtest.Size(slowtest.Sample(1, 3), 12) * max(len(s.Workloads), 2)) {

@@ -1,8 +1,8 @@
 // Package library is every scenario that is built in, by name.
 //
-// Owns: the list, and how one is found in it.
+// Owns: the list, how one is found in it, and the scenarios that test the built-in servers and client (zookeeper_*.go).
 //
-// Does not own: any scenario: those of the service are in scenarios, those of recipes and mistakes in
+// Does not own: the base scenarios that those vary, such as Servers and Wire (scenarios). Those of recipes and mistakes are in
 // scenarios/catalogue, those of lessons in scenarios/course, and that of a service of one's own in scenarios/register.
 //
 // May import: all of these, and the client library that is hunted (workloads/guest). Whoever tests code of their own

@@ -16,12 +16,12 @@ import (
 // Main is the scenarios that are about the service, the whole API of the client and of the recipes, and the lock of a library.
 func Main() []*scenarios.Scenario {
 	servers, lock, raw := scenarios.Servers(), scenarios.Lock(guest.Lock), scenarios.Wire()
-	all := []*scenarios.Scenario{lock, lock.WithoutFaults(), lockWithPauses(), lockWithCrashes(), servers, servers.WithoutFaults(), scenarios.Handovers(), scenarios.Damage(), scenarios.Observers()}
+	all := []*scenarios.Scenario{lock, lock.WithoutFaults(), lockWithPauses(), lockWithCrashes(), servers, servers.WithoutFaults(), Handovers(), Damage(), Observers()}
 	for _, voters := range []int{1, 5} {
 		all = append(all, scenarios.Ensemble(fmt.Sprint("servers-", voters), voters, 0), scenarios.Ensemble(fmt.Sprint("observers-", voters), voters, 2))
 	}
-	all = slices.Concat(all, scenarios.General(), catalogue.API(), scenarios.Phases(), scenarios.Overloads())
-	return append(all, scenarios.ServersCore(), scenarios.Reconfig(), scenarios.WireReconfig(), raw, raw.WithoutFaults(), scenarios.Edges(), scenarios.Calls(), register.Scenario())
+	all = slices.Concat(all, General(), catalogue.API(), Phases(), Overloads())
+	return append(all, ServersCore(), scenarios.Reconfig(), WireReconfig(), raw, raw.WithoutFaults(), Edges(), scenarios.Calls(), register.Scenario())
 }
 
 // lockWithPauses is the lock, under what breaks locks in practice.

@@ -10,12 +10,13 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/simserver"
+	"github.com/zoobreak/zoobreak/scenarios/library"
 	"github.com/zoobreak/zoobreak/sim"
 )
 
 func TestIllegalMessagesAreRefused(t *testing.T) {
 	t.Parallel()
-	s := scenarios.General()[0]
+	s := library.General()[0]
 	p := s.Draw(1)
 	p.Servers, p.Observers, p.Modes, p.Faults, p.Knobs, p.Noise = 3, 0, scenarios.Modes{}, nil, scenarios.Knobs{IllegalOneIn: 6}, scenarios.Noise{{Key: 2}}
 	require.NoError(t, s.Admit(p))
@@ -48,7 +49,7 @@ func TestIllegalMessagesAreRefused(t *testing.T) {
 func TestAuditsOfADirectory(t *testing.T) {
 	t.Parallel()
 	var files disk.Reader
-	s := scenarios.General()[0]
+	s := library.General()[0]
 	s.Service = scenarios.ZooKeeper()
 	s.Service.Server = func(w scenarios.World, id int) sim.Boot {
 		boot := scenarios.ZooKeeper().Server(w, id)

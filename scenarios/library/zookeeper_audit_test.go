@@ -1,4 +1,4 @@
-package scenarios
+package library
 
 import (
 	"encoding/binary"
@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/net"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/wire"
@@ -21,18 +22,18 @@ import (
 // tampered runs a plan of replication, without faults, on servers that get another environment.
 func tampered(t *testing.T, change func(env *sim.Env)) string {
 	s := replication()
-	s.Service = ZooKeeper()
-	s.Service.Server = func(w World, id int) sim.Boot {
-		boot := bootServer(w, id)
+	s.Service = scenarios.ZooKeeper()
+	s.Service.Server = func(w scenarios.World, id int) sim.Boot {
+		boot := scenarios.ZooKeeper().Server(w, id)
 		return func(env sim.Env, now clock.Now) (sim.Server, error) {
 			change(&env)
 			return boot(env, now)
 		}
 	}
 	p := s.Draw(1)
-	p.Servers, p.Observers, p.Modes, p.Faults, p.Knobs, p.Noise = 3, 0, Modes{}, nil, Knobs{SnapshotEvery: 2}, Noise{{Key: 1}}
+	p.Servers, p.Observers, p.Modes, p.Faults, p.Knobs, p.Noise = 3, 0, scenarios.Modes{}, nil, scenarios.Knobs{SnapshotEvery: 2}, scenarios.Noise{{Key: 1}}
 	require.NoError(t, s.Admit(p))
-	out, _ := Run(s, p, Options{CrossCheck: 1})
+	out, _ := scenarios.Run(s, p, scenarios.Options{CrossCheck: 1})
 	if found := out.Findings(); len(found) > 0 {
 		return found[0].Signature
 	}
@@ -77,13 +78,13 @@ func TestStandaloneServer(t *testing.T) {
 	t.Parallel()
 	s := replication()
 	p := s.Draw(1)
-	p.Servers, p.Observers, p.Modes, p.Knobs, p.Workload = 1, 0, Modes{Standalone: true}, Knobs{}, "writers"
+	p.Servers, p.Observers, p.Modes, p.Knobs, p.Workload = 1, 0, scenarios.Modes{Standalone: true}, scenarios.Knobs{}, "writers"
 	p.Faults = []fault.Clause{{Kind: fault.PowerLoss, Who: fault.Server(1), At: clock.Span(8 * time.Second), For: clock.Span(time.Second)}}
 	require.NoError(t, s.Admit(p))
-	out, _ := Run(s, p, Options{History: true, CrossCheck: 1})
+	out, _ := scenarios.Run(s, p, scenarios.Options{History: true, CrossCheck: 1})
 	require.Equal(t, outcome.Pass, out.Verdict)
 	p.Modes.Standalone = false
-	require.NotEmpty(t, Recheck(s, p, out).Findings())
+	require.NotEmpty(t, scenarios.Recheck(s, p, out).Findings())
 }
 
 // The reference model does not take a server's word for why it refused a reconfig.
@@ -92,10 +93,10 @@ func TestGroundlessRefusalsOfAReconfig(t *testing.T) {
 	s := apiMembers()
 	p := s.Draw(1)
 	change := []workloads.Send{{Op: "reconfig", Value: "-3"}}
-	p.Faults, p.Knobs, p.Ops = nil, Knobs{}, []workloads.Op{{Client: 1, At: clock.Span(2 * time.Second), Do: "send", Send: change}}
+	p.Faults, p.Knobs, p.Ops = nil, scenarios.Knobs{}, []workloads.Op{{Client: 1, At: clock.Span(2 * time.Second), Do: "send", Send: change}}
 	require.NoError(t, s.Admit(p))
 	for _, code := range []wire.Code{wire.NoAuth, wire.NewConfigNoQuorum, wire.ReconfigInProgress} {
-		out, _ := Run(s, p, Options{History: true})
+		out, _ := scenarios.Run(s, p, scenarios.Options{History: true})
 		for i, f := range out.History.Facts {
 			if f.Kind == history.Applied && f.Code == wire.NoAuth {
 				out.History.Facts[i].Code = code
@@ -106,6 +107,6 @@ func TestGroundlessRefusalsOfAReconfig(t *testing.T) {
 				binary.BigEndian.PutUint32(f.Bytes[12:], uint32(code))
 			}
 		}
-		require.Equal(t, code != wire.NoAuth, len(Recheck(s, p, out).Findings()) > 0, code)
+		require.Equal(t, code != wire.NoAuth, len(scenarios.Recheck(s, p, out).Findings()) > 0, code)
 	}
 }

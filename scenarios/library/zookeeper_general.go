@@ -1,18 +1,17 @@
-package scenarios
+package library
 
 import (
 	"cmp"
 	"slices"
 	"time"
 
-	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/contract"
-	"github.com/zoobreak/zoobreak/checkers/model"
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/client/native"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/node"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/simserver"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -23,23 +22,25 @@ import (
 
 // General returns the scenarios that draw everything that the servers and the client can do. With those of the recipes
 // (catalogue.API) they replace the scenarios that were written for one kind of failure each.
-func General() []*Scenario { return []*Scenario{replication(), apiWire(), apiMembers(), apiClient()} }
+func General() []*scenarios.Scenario {
+	return []*scenarios.Scenario{replication(), apiWire(), apiMembers(), apiClient()}
+}
 
 // replication has few operations and many failures, at the steps of elections, synchronization and recovery.
-func replication() *Scenario {
-	s := Servers()
+func replication() *scenarios.Scenario {
+	s := scenarios.Servers()
 	s.Name, s.Summary = "replication", "three or five servers, and observers: rounds of failed elections, interrupted synchronizations, power losses and damaged disks, with small snapshots and logs"
-	s.Faults.Max, s.MinOps, s.settings, s.Ops = 2, 6, drawEnsemble, nil
-	s.Story = patterns.MixedRounds(s.ensemble().ReplicationRounds()...)
-	s.Workloads = []Workload{
-		{Name: "writers", Share: 7, Use: func(*Scenario, *Plan) {}, Draw: drawWriters},
-		{Name: "imported", Use: func(s *Scenario, _ *Plan) { s.initial = simserver.SampleImport() }, Draw: drawWriters},
+	s.Faults.Max, s.MinOps, s.DrawSettings, s.Ops = 2, 6, drawEnsemble, nil
+	s.Story = patterns.MixedRounds(roundsOf(s).ReplicationRounds()...)
+	s.Workloads = []scenarios.Workload{
+		{Name: "writers", Share: 7, Use: func(*scenarios.Scenario, *scenarios.Plan) {}, Draw: drawWriters},
+		{Name: "imported", Use: func(s *scenarios.Scenario, _ *scenarios.Plan) { s.Initial = simserver.SampleImport() }, Draw: drawWriters},
 	}
 	s.Fix = drawLimits
 	return s
 }
 
-func drawWriters(key rng.Key, p *Plan) (ops []workloads.Op) {
+func drawWriters(key rng.Key, p *scenarios.Plan) (ops []workloads.Op) {
 	for c := 1; c <= p.Clients; c++ {
 		if k := key.Int(uint64(c)); key.Of("bursts").Chance(1, 2) {
 			ops = append(ops, patterns.Bursts(k, c)...)
@@ -51,26 +52,26 @@ func drawWriters(key rng.Key, p *Plan) (ops []workloads.Op) {
 }
 
 // apiWire sends every request of the protocol to servers in every mode, and checks each reply against the reference model.
-func apiWire() *Scenario {
-	s := Wire()
+func apiWire() *scenarios.Scenario {
+	s := scenarios.Wire()
 	s.Name, s.Summary = "api-wire", "every request of the protocol, from raw clients, to servers in every mode: quotas, read-only, local sessions, changing timeouts, each release"
-	s.Faults.Max, s.MinOps, s.Service, s.Checkers, s.Ops = 2, 6, rawZooKeeper(), serverCheckers(), nil
-	s.Story = patterns.MixedRounds(append(s.ensemble().ReplicationRounds(), slices.Repeat(s.ensemble().SessionRounds(), 2)...)...)
-	s.Modes, s.settings = false, drawServerModes
-	s.Workloads = []Workload{
-		{Name: "raw", Share: 11, Use: checkReplies, Draw: func(key rng.Key, p *Plan) []workloads.Op {
+	s.Faults.Max, s.MinOps, s.Service, s.Checkers, s.Ops = 2, 6, scenarios.RawZooKeeper(), scenarios.ServerCheckers(), nil
+	s.Story = patterns.MixedRounds(append(roundsOf(s).ReplicationRounds(), slices.Repeat(roundsOf(s).SessionRounds(), 2)...)...)
+	s.Modes, s.DrawSettings = false, drawServerModes
+	s.Workloads = []scenarios.Workload{
+		{Name: "raw", Share: 11, Use: scenarios.CheckReplies, Draw: func(key rng.Key, p *scenarios.Plan) []workloads.Op {
 			features := raw.Features{Quotas: p.Modes.Quotas, Members: p.Modes.Growing, Identities: p.Modes.Identities, Session: time.Duration(p.Session)}
 			return raw.DrawSwarm(key, p.Clients, time.Duration(p.Duration), features)
 		}},
-		{Name: "bulk", Use: checkReplies, Draw: func(key rng.Key, p *Plan) []workloads.Op {
+		{Name: "bulk", Use: scenarios.CheckReplies, Draw: func(key rng.Key, p *scenarios.Plan) []workloads.Op {
 			return raw.DrawBulk(key, p.Clients, time.Duration(p.Duration))
 		}},
 	}
-	s.Fix = func(p *Plan) {
+	s.Fix = func(p *scenarios.Plan) {
 		if drawLimits(p); p.Workload == "bulk" { // the time limits assume that little data passes through small buffers
 			p.Knobs.Window, p.Knobs.Append, p.Knobs.SnapshotEvery, p.Knobs.SnapshotBytes = 0, 0, max(p.Knobs.SnapshotEvery, 20), 0
 		}
-		if key := p.Noise.first().Of("never used"); key.Chance(1, 4) {
+		if key := p.Noise.First().Of("never used"); key.Chance(1, 4) {
 			p.Knobs.NeverUsed = workloads.AnyOrder(key.Of("for"), 20*time.Millisecond, 4*time.Second)
 		}
 	}
@@ -78,65 +79,44 @@ func apiWire() *Scenario {
 }
 
 // apiClient calls every method of the built-in client. Its packets are checked against the calls, and against the reference model.
-func apiClient() *Scenario {
-	s := API("api-client", "every method of the built-in client, under each policy: its packets, results, watches, reconnects and session states are checked against a model", Workload{
-		Name: "client", Use: func(s *Scenario, p *Plan) {
+func apiClient() *scenarios.Scenario {
+	s := scenarios.API("api-client", "every method of the built-in client, under each policy: its packets, results, watches, reconnects and session states are checked against a model", scenarios.Workload{
+		Name: "client", Use: func(s *scenarios.Scenario, p *scenarios.Plan) {
 			policy, _ := client.ParsePolicy(p.Policy)
-			checkReplies(s, p)
+			scenarios.CheckReplies(s, p)
 			s.Program, s.Checkers = workloads.API(), append(s.Checkers, contract.Checker(contract.Config{
 				Policy: policy, Timeout: time.Duration(p.Session), ReadOnly: p.Modes.ReadOnly, MaxFrame: p.Knobs.MaxFrame, Bounds: p.Bounds(),
 			}))
 		},
-		Draw: func(key rng.Key, p *Plan) []workloads.Op {
+		Draw: func(key rng.Key, p *scenarios.Plan) []workloads.Op {
 			return workloads.DrawAPI(key, p.Clients, time.Duration(p.Duration)*4/5)
 		},
 	})
-	s.Clients, s.Outside, s.OldNodes, s.Faults.Acquires, s.frames = 3, false, false, false, true
-	s.Service = rawZooKeeper() // the probe is a raw client, so that the model knows its requests too
+	s.Clients, s.Outside, s.OldNodes, s.Faults.Acquires, s.RecordsFrames = 3, false, false, false, true
+	s.Service = scenarios.RawZooKeeper() // the probe is a raw client, so that the model knows its requests too
 	s.Service.Raw, s.Service.ClientMarks, s.Service.Marks = false, native.Marks(), append(s.Service.Marks, node.ReconfigMarks()...)
-	s.Service.CrossChecks = func(*Scenario, *Plan) CrossChecks { return CrossChecks{} } // the two models leave nothing to search for
-	s.settings = func(s *Scenario, key rng.Key, p *Plan) {
+	s.Service.CrossChecks = func(*scenarios.Scenario, *scenarios.Plan) scenarios.CrossChecks { return scenarios.CrossChecks{} } // the two models leave nothing to search for
+	drawSession := s.DrawSettings
+	s.DrawSettings = func(s *scenarios.Scenario, key rng.Key, p *scenarios.Plan) {
 		drawSession(s, key, p)
-		p.Modes = Modes{ReadOnly: key.Of("read only").Chance(1, 4), Reconfig: key.Of("reconfig").Chance(1, 4), ZooKeeper: rng.Pick(key.Of("version"), "", wire.Version39)}
+		p.Modes = scenarios.Modes{ReadOnly: key.Of("read only").Chance(1, 4), Reconfig: key.Of("reconfig").Chance(1, 4), ZooKeeper: rng.Pick(key.Of("version"), "", wire.Version39)}
 	}
-	s.Fix = func(p *Plan) {
-		key := p.Noise.first().Of("client")
-		if p.Knobs.drawSessionLimits(key); key.Of("frame").Chance(1, 2) {
-			p.Knobs.MaxFrame = leastFrame
+	s.Fix = func(p *scenarios.Plan) {
+		key := p.Noise.First().Of("client")
+		if drawSessionLimits(&p.Knobs, key); key.Of("frame").Chance(1, 2) {
+			p.Knobs.MaxFrame = scenarios.LeastFrame
 		}
 		if p.Modes.ReadOnly && len(p.Faults) > 0 {
-			p.Faults = append(p.Faults, patterns.WithoutPeers(key.Of("alone"), p.forPatterns())...)
+			p.Faults = append(p.Faults, patterns.WithoutPeers(key.Of("alone"), p.ForPatterns())...)
 			slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 		}
 	}
 	return s
 }
 
-// checkReplies adds the reference model.
-func checkReplies(s *Scenario, p *Plan) {
-	s.Checkers = append(s.Checkers, checkers.Replies(p.model(), clientAddress))
-}
-
-// model returns the settings of the reference model for the servers of raw clients.
-func (p *Plan) model() model.Config {
-	cfg := rawModel()
-	cfg.EnforceQuota, cfg.Version = p.Modes.Quotas, p.Modes.ZooKeeper
-	cfg.SkipACL, cfg.NeverUsed = p.Modes.SkipACL, time.Duration(p.Knobs.NeverUsed)
-	if p.Modes.Identities {
-		cfg.SASLUsers, cfg.SASLSuperUser, cfg.Certificate = workloads.SASLUsers(), workloads.SASLSuperUser, certificateOf
-	}
-	switch {
-	case p.Modes.Reconfig:
-		cfg.SuperDigest, cfg.Reconfig, cfg.LeastVoters, cfg.Members = raw.SuperDigest, true, 1, simserver.MemberLines(p.Servers-p.Spares)
-	case p.Modes.Growing:
-		cfg.File = func(_, start int) string { return simserver.Edited(members(p.world()), start).Lines() }
-	}
-	return cfg
-}
-
 // drawEnsemble adds two voters or two observers to some plans, and gives a few a single server.
-func drawEnsemble(_ *Scenario, key rng.Key, p *Plan) {
-	if p.Servers != fewVoters {
+func drawEnsemble(_ *scenarios.Scenario, key rng.Key, p *scenarios.Plan) {
+	if p.Servers != 3 {
 		return
 	}
 	switch key.Of("ensemble").Below(8) {
@@ -151,8 +131,8 @@ func drawEnsemble(_ *Scenario, key rng.Key, p *Plan) {
 	}
 }
 
-func drawServerModes(s *Scenario, key rng.Key, p *Plan) {
-	p.Modes = drawModes(key.Of("modes"))
+func drawServerModes(s *scenarios.Scenario, key rng.Key, p *scenarios.Plan) {
+	p.Modes = scenarios.DrawModes(key.Of("modes"))
 	drawEnsemble(s, key, p)
 	p.Modes.Quotas, p.Modes.Growing = key.Of("quotas").Chance(1, 3), key.Of("growing").Chance(1, 6) && p.Servers > 1
 	p.Modes.SkipACL = key.Of("skip acl").Chance(1, 16)
@@ -160,8 +140,8 @@ func drawServerModes(s *Scenario, key rng.Key, p *Plan) {
 }
 
 // drawLimits makes snapshots, logs, syncs, epochs and sessions small in more plans than drawKnobs does.
-func drawLimits(p *Plan) {
-	key, k := p.Noise.first().Of("limits"), &p.Knobs
+func drawLimits(p *scenarios.Plan) {
+	key, k := p.Noise.First().Of("limits"), &p.Knobs
 	if key.Of("snapshots").Chance(1, 3) {
 		k.SnapshotEvery = int(key.Of("every").Between(2, 12))
 	}
@@ -174,28 +154,18 @@ func drawLimits(p *Plan) {
 	if key.Of("containers").Chance(1, 2) {
 		k.ContainerCheck = workloads.AnyOrder(key.Of("sweep"), 20*time.Millisecond, time.Second)
 	}
-	k.drawSessionLimits(key)
-	k.drawHostLimits(key.Of("host"))
+	drawSessionLimits(k, key)
+	drawHostLimits(k, key.Of("host"))
 	if key.Of("illegal").Chance(1, 3) && len(p.Faults) > 0 {
 		k.IllegalOneIn = rng.Pick(key.Of("illegal one in"), 12, 24)
 	}
 	if p.Servers == 1 {
-		p.fitOneServer()
-	}
-}
-
-// fitOneServer removes what needs a second server.
-func (p *Plan) fitOneServer() {
-	p.Faults = slices.DeleteFunc(p.Faults, func(c fault.Clause) bool { return needsCompany(c.Kind) || p.validateFault(c) != nil })
-	for i := range p.Ops {
-		if p.Ops[i].Do == "resend" { // checkers tell the two requests apart by their servers
-			p.Ops[i].Do = "send"
-		}
+		p.FitOneServer()
 	}
 }
 
 // drawHostLimits lowers the limits that only large or busy servers reach.
-func (k *Knobs) drawHostLimits(key rng.Key) {
+func drawHostLimits(k *scenarios.Knobs, key rng.Key) {
 	sometimes := func(name string, least, most int64) int {
 		if !key.Of(name).Chance(1, 6) {
 			return 0
@@ -208,8 +178,27 @@ func (k *Knobs) drawHostLimits(key rng.Key) {
 
 // drawSessionLimits gives the servers different limits for session timeouts in a quarter of the plans, so that a client is granted
 // another timeout when it reconnects.
-func (k *Knobs) drawSessionLimits(key rng.Key) {
+func drawSessionLimits(k *scenarios.Knobs, key rng.Key) {
 	if key = key.Of("session limits"); key.Chance(1, 4) {
 		k.MaxSession, k.MaxSessionStep = clock.Span(patterns.Millis(key.Of("first"), 1000, 2500)), clock.Span(patterns.Millis(key.Of("step"), 500, 1500))
 	}
+}
+
+// apiMembers changes the members in every way, and aims its faults at the changes. One is in progress for a few
+// milliseconds, so faults at random times almost never meet it.
+func apiMembers() *scenarios.Scenario {
+	s := scenarios.Ensemble("api-members", 5, 0)
+	s.Summary = "every kind of reconfig, also to hierarchical quorums, with crashes, partitions and elections while it is in progress"
+	s.Spares, s.Service, s.Ops, s.MinOps, s.Faults.Max = 2, scenarios.RawZooKeeper(), nil, 6, 2
+	s.Service.Marks = append(scenarios.ZooKeeper().Marks, node.ReconfigMarks()...)
+	s.Faults.Kinds = slices.DeleteFunc(s.Faults.Kinds, fault.Kind.Damages) // the fault budget knows only majorities
+	s.DrawSettings = func(_ *scenarios.Scenario, _ rng.Key, p *scenarios.Plan) { p.Modes.Reconfig = true }
+	s.Workloads = []scenarios.Workload{{Name: "raw", Use: scenarios.CheckReplies, Draw: func(key rng.Key, p *scenarios.Plan) []workloads.Op {
+		return raw.DrawChanges(key, p.Clients, p.Servers, time.Duration(p.Duration))
+	}}}
+	s.Troubles = func(key rng.Key, p *scenarios.Plan, usual []fault.Clause) []fault.Clause {
+		return patterns.DuringReconfigs(key, p.ForPatterns(), p.Clients, usual)
+	}
+	s.Fix, s.Weight = drawLimits, 3
+	return s
 }
