@@ -39,8 +39,10 @@ type testFlags struct {
 }
 
 var (
-	onlyForTests = []string{"plan", "settings-from", "replay-command", "lifeline", "test-name", "framework", "warn", "paths-from", "real", "runs", "debug"}
+	onlyForTests = slices.Concat([]string{"plan"}, ofProtocol, []string{"real", "runs", "debug"})
 	notForTests  = []string{"shard", "resume", "result", "junit"}
+	// ofProtocol are passed only by the libraries of frameworks, so the help leaves them out.
+	ofProtocol = []string{"settings-from", "replay-command", "lifeline", "test-name", "framework", "warn", "paths-from"}
 )
 
 func (f *testFlags) addTo(c *cobra.Command) {
@@ -53,6 +55,9 @@ func (f *testFlags) addTo(c *cobra.Command) {
 	c.Flags().Func("warn", "with --plans: add a warning of the framework's own, as `KIND=TEXT`", f.addWarning)
 	c.Flags().StringVar(&f.pathsFrom, "paths-from", "", "with --plans: print paths as they open from this `directory`")
 	f.real.addTo(c, "with --plans: run no seeds, and the saved plans")
+	for _, name := range ofProtocol {
+		c.Flags().Lookup(name).Hidden = true
+	}
 }
 
 func (f *testFlags) addWarning(value string) error {

@@ -22,7 +22,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
-	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
 func plansCommand() *cobra.Command {
@@ -94,9 +93,6 @@ func plans(c *cobra.Command, args []string, f plansFlags) error {
 	}
 	env, stop := progress.Relay(os.Stderr)
 	defer stop()
-	if x, _ := invoked.anyTest(); x.NoNeighbors { // the tests may use an earlier release, which reads only this
-		env = append(env, settings.VariableOf("no-neighbors")+"=true")
-	}
 	var all []keptLine
 	for _, d := range dirs {
 		d.env = env
