@@ -99,7 +99,7 @@ func TestPlacesInALineNeedNoDeclarations(t *testing.T) {
 func TestAShortHuntLosesAnUpdateUnderAnyName(t *testing.T) {
 	for _, name := range []string{"orders", "mail", "backup"} {
 		s, lost := scenario(name, World{}.orDefault(), locking(incrementing)), false
-		for seed := uint64(1); seed <= shortSeeds && !lost; seed++ {
+		for seed := uint64(1); seed <= fewSeeds && !lost; seed++ {
 			out, _ := scenarios.Run(s, s.Draw(seed), scenarios.Options{})
 			lost = slices.Contains(rulesBroken(out), "ME-effect")
 		}

@@ -36,7 +36,7 @@ func TestNoRequestWaitsLongerThanAHealthyConnectionAllows(t *testing.T) {
 	const session = 4 * time.Second
 	for name, program := range map[string]func(*Process){"endless": inbox(true), "ends": deadlineInbox(true, 12), "slow": pacedInbox(true, 5, 2500*time.Millisecond)} {
 		var longest time.Duration
-		for _, out := range runsWithDelays(scenario(name, World{Clients: 2}.orDefault(), program), shortSeeds) {
+		for _, out := range runsWithDelays(scenario(name, World{Clients: 2}.orDefault(), program), fewSeeds) {
 			assert.Empty(t, rulesBroken(out), "%s, seed %s", name, out.Seed)
 			handshakes := 0
 			for _, op := range out.History.Ops {
@@ -61,8 +61,11 @@ func TestTheLastWriteOfALoadIsMissedAtAnyPace(t *testing.T) {
 		for _, items := range []int{9, 10} {
 			s := scenario("paced", World{Clients: 2}.orDefault(), pacedInbox(false, items, pause))
 			missed := func(out *outcome.Outcome) bool { return slices.Contains(rulesBroken(out), "within") }
-			runs := runsWithDelays(s, shortSeeds)
+			runs := runsWithDelays(s, fewSeeds)
 			assert.True(t, slices.ContainsFunc(runs, missed), "%d items, %s apart", items, pause)
 		}
 	}
 }
+
+// fewSeeds is for the tests that make their runs without a hunt.
+const fewSeeds = 20

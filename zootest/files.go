@@ -60,11 +60,6 @@ func findingName(test string, f hunt.Found) string {
 	return name
 }
 
-// planFile is where the plan of a finding is kept.
-func planFile(test string, f hunt.Found) string {
-	return filepath.Join(inPackage(kept), findingName(test, f)+".json")
-}
-
 // namedFor reports whether a file has a name that a plan of the test may have.
 func namedFor(file, test string) bool {
 	return strings.HasPrefix(hunt.FileName(filepath.Base(file)), hunt.FileName(test)+"-")

@@ -3,8 +3,6 @@ package zootest
 import (
 	"cmp"
 	"flag"
-	"fmt"
-	"math/rand/v2"
 	"os"
 	"strings"
 	"sync"
@@ -13,7 +11,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
-	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/zootest/internal/testcache"
 )
@@ -81,42 +78,14 @@ func given(name string) (there bool) {
 	return there
 }
 
-// The default effort.
-const (
-	fixedSeeds = 200
-	shortSeeds = 20
-)
-
-// effort is what to hunt.
-type effort struct {
-	seeds scenarios.Seeds
-	lasts time.Duration // instead of the last seed
-}
-
-func usualSeeds() uint64 {
-	if testing.Short() {
-		return shortSeeds
-	}
-	return fixedSeeds
-}
-
-// efforts returns what is asked for: the same seeds every time, unless told otherwise, so that a commit has one verdict.
-func (h *goTest) efforts() effort {
+// takeSeedFlag lets -zoobreak.seed replace the settings that choose the seeds.
+func (h *goTest) takeSeedFlag() {
 	h.t.Helper()
-	text := cmp.Or(h.settings.Seeds, fmt.Sprint("1..", usualSeeds()))
-	switch {
-	case chosen(h.t) == "seed":
+	if chosen(h.t) == "seed" {
 		seed, err := scenarios.ParseSeed(*seedFlag)
 		refuse(h.t, "seed", err)
-		text = seed.Alone()
-	case h.settings.For > 0:
-		return effort{scenarios.Seeds{First: defaults.FreshSeed(rand.Uint64())}, h.settings.For}
+		h.test.Settings.Seeds, h.test.Settings.For = seed.Alone(), 0
 	}
-	seeds, err := scenarios.ParseSeeds(text)
-	if err != nil {
-		h.t.Fatalf("zootest: %s: %v", cmp.Or(h.settings.Origin("seeds").Spelling, "seeds"), err)
-	}
-	return effort{seeds: seeds}
 }
 
 // chosen names the flag that says what to hunt; empty is none.
@@ -157,14 +126,6 @@ func schedule(t *testing.T) (s guest.Schedule) {
 	s, err := guest.ParseSchedule(*orderFlag)
 	refuse(t, "schedule", err)
 	return s
-}
-
-// shrinkBudget returns the most runs that shrinking may take.
-func (h *goTest) shrinkBudget() int {
-	if h.settings.Shrink == nil {
-		return shrinkRuns
-	}
-	return *h.settings.Shrink
 }
 
 // isOn returns the value of a boolean flag, or otherwise if it is not set.

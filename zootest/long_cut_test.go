@@ -115,7 +115,7 @@ func TestEachFaultBeginsWithinItsRun(t *testing.T) {
 	for _, w := range []World{{Duration: time.Second}, {Duration: time.Minute}, {Session: 40 * time.Second}} {
 		s := scenario("any", w.orDefault(), func(*Process) {})
 		plans := slices.Concat(secondPlans(s, "long-cut"), secondPlans(s, "long-races"))
-		for seed := range uint64(shortSeeds) {
+		for seed := range uint64(fewSeeds) {
 			plans = append(plans, s.Draw(seed+1))
 		}
 		for _, p := range plans {

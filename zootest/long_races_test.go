@@ -19,7 +19,7 @@ import (
 
 // secondPlans returns the plans of a pattern's own runs in the first 20 seeds, as they are drawn without an observation.
 func secondPlans(s *scenarios.Scenario, pattern string) (all []*scenarios.Plan) {
-	for seed := range uint64(shortSeeds) {
+	for seed := range uint64(fewSeeds) {
 		if p := scenarios.DrawAlone(s, seed+1, pattern); p != nil {
 			all = append(all, p)
 		}

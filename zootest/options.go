@@ -101,7 +101,7 @@ func Seeds(n int) Option {
 	return func(h *goTest) {
 		h.settings.Seeds = ""
 		if n != 0 {
-			h.settings.Seeds = fmt.Sprint("1..", min(uint64(n), usualSeeds()))
+			h.settings.Seeds = fmt.Sprint("1..", min(uint64(n), front().Seeds))
 		}
 	}
 }
@@ -121,18 +121,17 @@ func Seeds(n int) Option {
 // "ME-belief [limitation]", "reason": "...", "until": "2027-01-31"}].
 func Accept(rule, reason string) Option {
 	return func(h *goTest) {
-		h.test.Accepted = append(h.test.Accepted, regression.Acceptance{Rule: rule, Reason: reason})
+		h.accepted = append(h.accepted, regression.Acceptance{Rule: rule, Reason: reason})
 	}
 }
 
-// admitAcceptances finds slips. The rules of a checker of the caller's are not known, nor those of the other tests
-// that a standing acceptance may be for.
+// admitAcceptances refuses an option Accept that names no rule. The rules of a custom checker are not known.
 func (h *goTest) admitAcceptances() {
 	h.t.Helper()
 	foreign := slices.ContainsFunc(h.scenario.Checkers, func(c checkers.Checker) bool { return !card.Judges(c.Name()) })
-	for _, a := range h.test.Accepted {
+	for _, a := range h.accepted {
 		rule := verdict.Pattern(a.Rule).Rule()
-		if _, isDefect := defects.Find(a.Rule); isDefect || a.Standing || slices.Contains(h.settings.Accept, a.Rule) || h.mayNameProperty(rule) {
+		if _, isDefect := defects.Find(a.Rule); isDefect || slices.Contains(h.settings.Accept, a.Rule) || h.mayNameProperty(rule) {
 			continue
 		}
 		if !foreign && !card.Claims(rule) && correct.Title(rule) == "" {

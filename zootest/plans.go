@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 
@@ -161,28 +160,4 @@ func (h *goTest) tell(x regression.Plan) {
 
 func (h *goTest) summaryOf(x regression.Plan) hunt.Summary {
 	return hunt.SummaryOf(h.scenario, x.Found.Outcome, h.test.Patterns())
-}
-
-// concludeFromPlans keeps a test without seeds from passing unless a plan has tested it.
-func (h *goTest) concludeFromPlans(all []regression.Plan) {
-	h.t.Helper()
-	switch {
-	case len(all) == 0:
-		h.t.Skip("zootest: it has no saved plans to run, and no seeds")
-	case slices.ContainsFunc(all, func(x regression.Plan) bool { return x.Decides }):
-	case h.test.Expect != "":
-		h.t.Errorf("zootest: %q is expected, and no plan shows it", h.test.Expect)
-	case allAre(all, engine.Foreign):
-		h.t.Skip("zootest: all its saved plans are of another architecture and show nothing here, and it has no seeds")
-	case allAre(all, hunt.Drifted, engine.Foreign):
-		h.t.Error("zootest: nothing was tested: all saved plans have drifted, and there are no seeds")
-	default:
-		for _, line := range h.notShared() {
-			h.t.Log(line)
-		}
-	}
-}
-
-func allAre(plans []regression.Plan, states ...hunt.State) bool {
-	return !slices.ContainsFunc(plans, func(x regression.Plan) bool { return !slices.Contains(states, x.State) })
 }

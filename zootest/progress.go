@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/progress"
 	"github.com/zoobreak/zoobreak/hunt/regression"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -30,7 +30,7 @@ var interrupted atomic.Bool
 // interruptGrace is how long runs may go on after Ctrl-C. It is enough to replay a finding of a fast test for its timeline.
 var interruptGrace = time.Second
 
-// follow makes a hunt print how many runs it has made, each seed with a new finding, and the progress of shrinking.
+// follow makes a hunt print how many runs it has made and the progress of shrinking.
 // Ctrl-C cancels the returned context in place of ending the test binary, so that the result so far is reported. A second
 // Ctrl-C ends the binary.
 func (h *goTest) follow(ctx context.Context, c *hunt.Config) (_ context.Context, stop func()) {
@@ -49,31 +49,21 @@ func (h *goTest) follow(ctx context.Context, c *hunt.Config) (_ context.Context,
 		cancel()
 	}()
 	start := time.Now()
-	shown := start
+	h.shown = start
 	c.Listen.Progress = func(s hunt.Summary) {
-		if time.Since(shown) >= min(max(quietFor, shown.Sub(start)/2), time.Minute) {
-			shown = time.Now()
-			h.announce(searched(*c, s, shown.Sub(start)))
+		if time.Since(h.shown) >= min(max(quietFor, h.shown.Sub(start)/2), time.Minute) {
+			h.shown = time.Now()
+			h.announce(searched(*c, s, h.shown.Sub(start)))
 		}
 	}
-	var announced *outcome.Outcome // the other findings of a run are mostly symptoms of its first
 	save := c.Listen.Seen
 	c.Listen.Seen = func(f hunt.Found) {
-		if _, misused := f.Outcome.Find(misuse); misused { // a model of the wrong types finds false violations
-			return
-		}
-		save(f)
-		if shown = time.Now(); !h.expects(f.Finding) && f.Outcome != announced {
-			announced = f.Outcome
-			h.announce(fmt.Sprintf("seed %v fails: %s", f.Seed, reports.Finding{Record: reports.Record{Finding: f.Finding}}.Label()))
+		if _, misused := f.Outcome.Find(misuse); !misused { // a model of the wrong types finds false violations
+			save(f)
+			h.shown = time.Now()
 		}
 	}
-	c.Listen.Shrinking = func(s reports.ShrinkStep) {
-		if time.Since(shown) >= progressEvery {
-			shown = time.Now()
-			h.announce(progress.Shrinking(s, 0))
-		}
-	}
+	c.Listen.Shrinking = func(s reports.ShrinkStep) { h.announceRarely(progress.Shrinking(s, 0)) }
 	c.Listen.Finding = h.relayIfInterrupted
 	return ctx, func() {
 		cancel()
@@ -125,6 +115,18 @@ func heldBack() bool { return !testing.Verbose() && progress.Relayed() }
 
 func (h *goTest) announce(line string) {
 	progress.Println("zoobreak: " + h.scenario.Name + ": " + line)
+}
+
+// announceRarely leaves the line out if the last one was printed a moment ago.
+func (h *goTest) announceRarely(line string) {
+	if time.Since(h.shown) >= progressEvery {
+		h.shown = time.Now()
+		h.announce(printable.Line(line))
+	}
+}
+
+func (h *goTest) announceFailure(f hunt.Found) {
+	h.announce(fmt.Sprintf("seed %v fails: %s", f.Seed, reports.Finding{Record: reports.Record{Finding: f.Finding}}.Label()))
 }
 
 // relayIfInterrupted shows the report of a finding that the go command would discard.

@@ -15,7 +15,6 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
 var advice = regression.Advice{
@@ -37,61 +36,63 @@ var advice = regression.Advice{
 // uncheckedWithoutZooKeeper replaces advice.Unchecked, most of which needs an ensemble.
 const uncheckedWithoutZooKeeper = "Give a Cluster a Workload, check a property of your own with a Promise, or pass a checker to Judge."
 
-// completeTest adds to what the options have set.
+// front returns the defaults of this binary's tests.
+func front() regression.Front {
+	if testing.Short() {
+		return regression.ShortGoTest
+	}
+	return regression.GoTest
+}
+
+// completeTest describes the test to the driver, once its options and settings are known.
 func (h *goTest) completeTest() {
 	h.t.Helper()
-	t := &h.test
-	t.Scenario, t.Checkers, t.Kinds, t.KeepGoing, t.Advice = h.scenario, h.judges, h.kinds, h.settings.KeepGoing, advice
-	switch {
-	case h.killsLeftOut:
-		t.Advice.Restarts = "run this test with zoobreak test"
-	case h.settings.Processes:
-		t.Advice.Restarts = "set World.Kills and World.Pauses"
-	}
-	if h.hasOtherService() {
-		t.Advice.Unchecked = uncheckedWithoutZooKeeper
-	}
-	t.Verbose, t.FaultsOff = h.settings.Verbose, h.faultsOffByFlag
+	t := regression.New(front(), h.settings, []*scenarios.Scenario{h.scenario}, h.accepted...)
+	t.Checkers, t.Kinds, t.Advice, t.FaultsOff = h.judges, h.kinds, h.advice(), h.faultsOffByFlag
+	t.Folders, t.Repro = []string{inPackage(kept)}, repro
+	t.PlansIn = func(string) ([]string, error) { return h.runnable(), nil }
+	t.PlanName = func(f hunt.Found, _ *hunt.Repro) string { return findingName(h.t.Name(), f) + ".json" }
 	t.Open = func(*hunt.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.scenario, h.pool, nil }
-	t.Repro, t.Hunt, t.Unmeasured = repro, h.huntWith, h.shrinkBudget() == 0
-	t.PlanFile = func(f hunt.Found, _ *hunt.Repro) string { return planFile(h.t.Name(), f) }
-	t.Neighbors = neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}
+	t.Prepare, t.Hunt, t.Failing, t.Progress = h.addWorkers, h.huntWith, h.announceFailure, h.announceRarely
 	t.Neighbors.Exact, t.ExactUnsigned = neighbors.Exact{Scenario: h.scenario.Name, Fresh: true, History: true, Trace: true}, true
-	if testing.Short() {
-		t.Neighbors.Effort = neighbors.OfShortTest
-	}
-	if h.settings.NoNeighbors {
-		t.Neighbors.When = neighbors.Never
-	}
 	if *planFlag != "" { // otherwise the hunt follows
 		t.Neighbors.Hunt, t.Neighbors.Notice = h.replayCommand(inlineName).String(), h.announce
 	}
-	h.shown = time.Now()
-	t.Progress = func(line string) {
-		if time.Since(h.shown) >= progressEvery {
-			h.shown = time.Now()
-			h.announce(printable.Line(line))
-		}
-	}
-	expired, err := t.AcceptStanding(inPackage(hunt.Acceptances))
-	if err != nil {
+	h.test, h.shown = t, time.Now()
+	if err := t.AcceptStanding(inPackage(hunt.Acceptances)); err != nil {
 		h.t.Fatalf("zootest: %v", err)
 	}
-	h.warn(append(h.pending, expired...)...)
+	h.warn(append(h.pending, t.ExpiryWarnings()...)...)
+}
+
+func (h *goTest) advice() regression.Advice {
+	a := advice
+	switch {
+	case h.killsLeftOut:
+		a.Restarts = "run this test with zoobreak test"
+	case h.settings.Processes:
+		a.Restarts = "set World.Kills and World.Pauses"
+	}
+	if h.hasOtherService() {
+		a.Unchecked = uncheckedWithoutZooKeeper
+	}
+	return a
+}
+
+func (h *goTest) addWorkers(c *hunt.Config) error {
+	h.t.Helper()
+	if c.Only != nil && c.Strategy != "" {
+		h.t.Fatalf("zootest: -zoobreak.strategy: there is only one seed, %v, and nothing to choose", *c.Only)
+	}
+	c.Pool, c.Schedule = h.pool, schedule(h.t)
+	return nil
 }
 
 // runTest runs the saved plans and the seeds, and fails the test unless they pass.
 func (h *goTest) runTest(ctx context.Context) {
 	h.t.Helper()
-	var plans []string
-	if !h.faultsOffByFlag || h.test.Expect != "" { // saved plans have faults
-		plans = h.runnable()
-	}
-	config := func() (hunt.Config, error) { return h.config(h.efforts()), nil }
-	if h.settings.Seeds == settings.NoSeeds && chosen(h.t) != "seed" {
-		config = nil
-	}
-	r, err := h.test.Run(ctx, plans, config)
+	h.takeSeedFlag()
+	r, err := h.test.Run(ctx)
 	h.next = h.otherWay(r, err)
 	if h.next != nil {
 		return
@@ -99,40 +100,57 @@ func (h *goTest) runTest(ctx context.Context) {
 	h.warnOfPlansOfProcesses()
 	h.warn(r.Warnings...)
 	h.tellPlans(r.Plans)
-	if config == nil {
-		h.concludeFromPlans(r.Plans)
+	if r.Seeds == nil && err == nil {
+		h.tellWithoutSeeds(r)
 	}
 	if h.settings.Verbose {
 		h.t.Log(h.pool.Lab.Activity().Purposes())
 	}
-	if r.Seeds == nil {
-		return
-	}
 	switch {
-	case interrupted.Load() && len(r.Findings)+len(r.Others) == 0:
+	case r.Seeds != nil && interrupted.Load() && len(r.Findings)+len(r.Others) == 0:
 		h.failInterrupted(r.Seeds.Config, r.Seeds.Summary)
 	case err != nil:
 		h.t.Fatalf("%szootest: %s", h.early, printable.Lines(err.Error()))
+	case r.Seeds != nil:
+		h.tellSeeds(r)
 	}
-	h.tellSeeds(r)
+}
+
+func (h *goTest) tellWithoutSeeds(r *regression.Result) {
+	h.t.Helper()
+	switch {
+	case r.Skipped:
+		h.t.Skip("zootest: " + r.Why)
+	case r.Status != verdict.Pass:
+		h.failFor(r.Why)
+	case r.Expect == "":
+		for _, line := range h.notShared() {
+			h.t.Log(line)
+		}
+	}
+}
+
+// failFor fails the test. Why is empty if its findings have said that.
+func (h *goTest) failFor(why string) {
+	h.t.Helper()
+	if why == "" {
+		h.t.Fail()
+	} else {
+		h.t.Errorf("%szootest: %s", h.early, why)
+	}
 }
 
 func (h *goTest) tellSeeds(r *regression.Result) {
 	h.t.Helper()
-	found := len(r.Findings)+len(r.Others) > 0
-	if found {
+	if len(r.Findings)+len(r.Others) > 0 {
 		h.fail(r)
 	} else {
 		h.skipIfAsked(r.Seeds.Summary)
 	}
-	switch v := r.Seeds.Verdict; {
-	case v.Has(verdict.Violation) && found: // the findings have said why
-		h.t.Fail()
-	case v.Status != verdict.Pass && h.early != "":
-		h.t.Errorf("%szootest: %s", h.early, r.WhyNoPass(noTime()))
-	case v.Status != verdict.Pass:
-		h.t.Errorf("zootest: %s", r.WhyNoPass(""))
-	case h.test.Expect == "":
+	if r.Status != verdict.Pass {
+		h.failFor(r.Why)
+	}
+	if r.Seeds.Verdict.Status == verdict.Pass && r.Expect == "" { // also after a saved plan has failed
 		h.pass(r)
 	}
 }
@@ -161,6 +179,9 @@ func (h *goTest) huntWith(ctx context.Context, c hunt.Config) (hunt.Summary, []h
 		summary, found, err = hunt.Hunt(ctx, c)
 	}
 	h.early, h.shown = cutShort(deadline, summary), time.Now()
+	if h.early != "" {
+		h.test.CutShort = noTime()
+	}
 	h.test.Unmeasured = h.test.Unmeasured || interrupted.Load()
 	return summary, found, cmp.Or(misused, err)
 }

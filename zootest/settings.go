@@ -8,8 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/zoobreak/zoobreak/checkers/verdict"
-	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
@@ -138,12 +136,9 @@ func (b blueprint) withOptions(t *testing.T, s *scenarios.Scenario) *goTest {
 
 func (h *goTest) apply(x settings.Resolved) error {
 	h.faultsOffByFlag = x.NoFaults && !h.settings.NoFaults && x.Origin("no-faults").Source.IsShared()
-	h.settings, h.test.Expect = x, verdict.Pattern(x.Expect)
+	h.settings = x
 	if x.NoFaults {
 		h.kinds = nil
-	}
-	for _, pattern := range x.Accept {
-		h.test.Accepted = append(h.test.Accepted, regression.Acceptance{Rule: pattern})
 	}
 	if err := scenarios.Apply(h.scenario, x); err != nil || !x.Apache {
 		return err

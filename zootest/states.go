@@ -112,11 +112,15 @@ func (h *goTest) refresh(ctx context.Context, x regression.Plan, variant *scenar
 // findAgain returns the finding of a signature, shrunk, or nil and how many runs did not show it.
 func (h *goTest) findAgain(ctx context.Context, signature string, variant *scenarios.Plan) (*hunt.Found, int, error) {
 	if variant != nil {
-		t := hunt.Triager{Pool: h.pool, Runs: h.shrinkBudget(), Replays: defaults.Confirmations}
+		t := hunt.Triager{Pool: h.pool, Runs: h.test.ShrinkRuns(), Replays: defaults.Confirmations}
 		f, err := t.Triage(ctx, h.scenario, variant, signature)
 		return &f, 0, err
 	}
-	c := h.config(h.efforts())
+	h.takeSeedFlag()
+	c, err := h.test.Config()
+	if err = cmp.Or(err, h.addWorkers(&c)); err != nil {
+		return nil, 0, err
+	}
 	c.Wanted, c.Extra, c.KeepGoing = signature, 0, false // what is accepted is looked for as well
 	summary, found, err := hunt.Hunt(ctx, c)
 	found = slices.DeleteFunc(found, func(f hunt.Found) bool { return !verdict.Pattern(signature).Selects(f.Finding) })

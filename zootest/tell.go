@@ -70,7 +70,7 @@ func (h *goTest) tellFailure(f hunt.Found, plan string) {
 		"seed": f.Plan.Seed, "tier": h.scenario.Tier(), "digest": f.Outcome.Digest, "signature": f.Finding.Signature,
 		"file": at.file, "line": strconv.Itoa(at.line),
 	})
-	if !h.expects(f.Finding) {
+	if h.test.Fails(f.Finding) {
 		h.t.Fail()
 		annotateAt(at, "error", reports.Finding{Record: reports.Record{Finding: f.Finding}}.Label(), b.String())
 		h.summarise(report)
@@ -154,11 +154,10 @@ func (h *goTest) fail(r *regression.Result) {
 	for _, f := range r.Others {
 		h.tellBeside(f)
 	}
+	early := regression.StoppedEarly(r.Seeds.Summary, h.settings.KeepGoing)
 	switch first := append(reported, r.Others...)[0].Finding; {
-	case h.settings.KeepGoing && r.Seeds.Summary.Stopped == hunt.AtFinding:
-		h.t.Log("The hunt stopped early, because a run stood still, and each such run costs seconds.")
-	case h.settings.KeepGoing && r.Seeds.Summary.Stopped == hunt.AtUndecided:
-		h.t.Log("The hunt stopped early, because its runs are undecided for one reason.")
+	case h.settings.KeepGoing && early != "":
+		h.t.Log(early)
 	case h.settings.KeepGoing || h.expects(first):
 	case h.inFull():
 		h.t.Log("A hunt stops at its first finding, which can hide others. " + howToGoOn(first) + " -zoobreak.keep-going reports them all.")
@@ -181,7 +180,7 @@ func (h *goTest) tellBeside(f hunt.Found) {
 		text = printable.Sprintf("Also found: %s: %s\n  To reproduce:  %s", label, f.Finding.Message, h.replayCommand(line))
 	}
 	h.t.Log(text)
-	if !h.expects(f.Finding) {
+	if h.test.Fails(f.Finding) {
 		h.t.Fail()
 	}
 }

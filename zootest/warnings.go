@@ -18,14 +18,14 @@ import (
 
 // warn prints the warnings that the test does not accept, because the log of a test that passes is shown under -v only.
 func (h *goTest) warn(all ...reports.Warning) {
-	if h.test.Scenario == nil { // not all acceptances are known yet
+	if h.test == nil { // not all acceptances are known yet
 		h.pending = append(h.pending, all...)
 		return
 	}
 	for _, w := range h.test.Shown(all...) {
 		showWarning(h.t, regression.WarningLines(w, h.settings.Verbose)...)
-		if warnings.FailsOutsideRuns(w.Warning, h.settings.Strict) {
-			h.t.Errorf("zootest: %s", warnings.WhyItFails(w.Kind))
+		if why := h.test.FailsOn(w); why != "" {
+			h.t.Errorf("zootest: %s", why)
 		}
 	}
 }

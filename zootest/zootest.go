@@ -263,12 +263,13 @@ type goTest struct {
 	scenario *scenarios.Scenario
 	caller   place // who called Hunt
 	pool     *worker.Pool
-	test     regression.Test
-	judges   []string     // the names of the caller's own
-	models   []callTypes  // given to Linearizable
-	kinds    []fault.Kind // given to Kinds
-	early    string       // see cutShort
-	shown    time.Time    // when the last line of progress was printed
+	test     *regression.Test        // nil until completeTest
+	accepted []regression.Acceptance // given to Accept
+	judges   []string                // the names of the caller's own
+	models   []callTypes             // given to Linearizable
+	kinds    []fault.Kind            // given to Kinds
+	early    string                  // see cutShort
+	shown    time.Time               // when the last line of progress was printed
 
 	settings        settings.Resolved
 	entries         []settings.Entry // given to Setting
@@ -317,29 +318,6 @@ func (h *goTest) run() {
 	default:
 		h.runTest(ctx)
 	}
-}
-
-// The most runs that follow a finding. By default its budget ends them sooner.
-const (
-	shrinkRuns = 150 // fewer than a command takes, because a test has a timeout
-	extraRuns  = 30  // after a finding that is not about effects, to find one that is
-)
-
-func (h *goTest) config(e effort) hunt.Config {
-	if e.seeds.Only != nil && h.settings.Strategy != "" {
-		h.t.Fatalf("zootest: -zoobreak.strategy: there is only one seed, %v, and nothing to choose", *e.seeds.Only)
-	}
-	c := hunt.Config{
-		Scenarios: []*scenarios.Scenario{h.scenario}, From: e.seeds.First, To: e.seeds.Last, Only: e.seeds.Only, For: e.lasts,
-		Schedule: schedule(h.t), KeepGoing: h.settings.KeepGoing, Shrink: h.shrinkBudget(), ShrinkByCost: h.settings.Shrink == nil,
-		Confirm: defaults.Confirmations, Canary: defaults.CanaryRuns,
-		Strategy: h.settings.Strategy, FinishSweep: chosen(h.t) == "" && h.settings.Seeds == "" && e.lasts == 0 && !testing.Short(), Pool: h.pool,
-	}
-	if c.Shrink == 0 { // the timeline needs one replay
-		c.Confirm = 1
-	}
-	c.Extra = min(extraRuns, c.Shrink)
-	return c
 }
 
 // cutShort says so, in a line, if a hunt has ended for want of time.

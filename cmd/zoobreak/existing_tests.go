@@ -42,12 +42,11 @@ type testPhase string
 
 const inSetUp, inTest, inTeardown testPhase = "setup", "test", "teardown"
 
-// reportFaultFree fails a test as its framework would, without a plan or a timeline.
+// reportFaultFree shows a failure as the test's framework would, without a plan or a timeline.
 func (t *frameworkTest) reportFaultFree(f hunt.Found) {
 	r := &t.result
 	dir, err := t.save(f, "", t.out)
 	shown := reportOf(f, dir)
-	r.conclude(testFailed, "the test fails without any fault or delay: %s", f.Finding.Message)
 	r.Signature, r.Frames, r.WithoutFaults = f.Finding.Signature, framesOf(shown), inTest
 	for _, a := range f.Outcome.Declared.Assertions() {
 		switch a.Name {

@@ -2,9 +2,9 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -15,15 +15,14 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
-	"github.com/zoobreak/zoobreak/hunt/neighbors"
 	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
-// With --plans, hunt is one test of a framework such as JUnit or pytest. It runs the same regression.Test as
-// go test, and the framework only shows the result. docs/reference/framework-protocol.md specifies the flags and the output.
+// With --plans, hunt is one test of a framework such as JUnit or pytest, and the framework only shows the result.
+// docs/reference/framework-protocol.md specifies the flags and the output.
 
 // testFlags are the flags of hunt that go with --plans.
 type testFlags struct {
@@ -102,13 +101,11 @@ type frameworkTest struct {
 	progress *testProgress
 	result   testResult
 
-	passedPlans  int
-	foreignPlans int
-	hasFinding   atomic.Bool // a seed has failed
+	hasFinding atomic.Bool // a seed has failed
 }
 
 // runTest returns the *testResult as its error, unless the test could not be run.
-func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
+func runTest(c *cobra.Command, args []string, f huntFlags) error {
 	t := &frameworkTest{huntFlags: f, c: c, progress: startProgress(c)}
 	defer t.progress.stop()
 	ctx, stop := t.untilStopped()
@@ -118,69 +115,60 @@ func runTest(c *cobra.Command, args []string, f huntFlags) (err error) {
 	}
 	defer t.runner.closePool()
 	defer t.result.showWarnings(t.sequence)
-	var plans []string
-	switch {
-	case t.test.plan != "" && t.isOfAnotherTest(t.test.plan):
+	if t.test.plan != "" && t.isOfAnotherTest(t.test.plan) {
 		t.result.conclude(testSkipped, "%s is a plan of another test", t.test.plan)
 		return &t.result
-	case t.test.plan != "":
-		plans, t.set.Seeds, t.sequence.Neighbors.When = []string{t.test.plan}, settings.NoSeeds, min(t.sequence.Neighbors.When, neighbors.IfSaved)
-	case !t.set.NoFaults: // saved plans have faults
-		plans, err = t.savedPlans()
-	}
-	if err != nil {
-		return err
 	}
 	if isReal() {
-		return cmp.Or(t.runReal(plans), error(&t.result))
+		return cmp.Or(t.runReal(), error(&t.result))
 	}
-	var config func() (hunt.Config, error)
-	if t.set.Seeds != settings.NoSeeds || len(plans) == 0 && t.runsAtLeastOnce() {
-		config = func() (hunt.Config, error) { return t.configOfSeeds(args) }
-		t.sequence.Neighbors.Exact.BeforeHunt = true
-	}
-	return cmp.Or(t.runSequence(ctx, plans, config), error(&t.result))
+	t.sequence.Prepare = func(cfg *hunt.Config) error { return t.startSeeds(ctx, args[0], cfg) }
+	return cmp.Or(t.runSequence(ctx), error(&t.result))
 }
 
-// runsAtLeastOnce reports whether the test gets one seed if it has neither plans nor seeds. An existing test was a test before it
-// got its marker, so a variable that a job sets for its Go or Java tests must not turn it off.
-func (t *frameworkTest) runsAtLeastOnce() bool {
-	return t.sequence.Existing && invoked.From == settings.Command && t.set.Origin("seeds").Source == settings.Variable
-}
-
-// configOfSeeds replaces the runner's pool with that of the hunt, which takes over the worker of the saved plans if it can.
-func (t *frameworkTest) configOfSeeds(args []string) (cfg hunt.Config, err error) {
+// startSeeds replaces the runner's pool with that of the hunt, which takes over the worker of the saved plans if it can.
+func (t *frameworkTest) startSeeds(ctx context.Context, name string, cfg *hunt.Config) (err error) {
 	if _, err := t.runner.scenarioFor(t.runner.program.clients); err != nil { // a plan may have had another number of clients
-		return cfg, err
+		return err
 	}
-	cfg, _, err = t.prepare(t.c, args)
-	if err == nil && t.runner.pool != nil && t.runner.poolClients == t.scenario.Clients && cfg.Code == nil {
+	if cfg.Scenarios, err = choose([]string{name}); err != nil {
+		return err
+	}
+	if err := t.prepare(t.c, cfg, nil, func() {}); err != nil {
+		return err
+	}
+	if t.runner.pool != nil && t.runner.poolClients == t.scenario.Clients && cfg.Code == nil {
 		cfg.Pool.Adopt(t.runner.pool)
 	}
 	t.runner.closePool()
-	cfg.FinishSweep, t.runner.pool = false, cfg.Pool
-	return cfg, err
+	t.runner.pool = cfg.Pool
+	t.follow(ctx, cfg)
+	return nil
 }
 
-func (t *frameworkTest) show(r *regression.Result, err error) error {
-	t.result.pending = append(t.result.pending, r.Warnings...)
-	for _, p := range r.Plans {
+// show turns the driver's result into that of the protocol. The error says that the test could not run, or cannot be trusted.
+func (t *frameworkTest) show(x *regression.Result, err error) error {
+	r := &t.result
+	r.pending = append(r.pending, x.Warnings...)
+	for _, p := range x.Plans {
 		if err := t.showPlan(p); err != nil {
 			return err
 		}
 	}
 	switch {
-	case errors.As(err, new(exit)):
-		return err
 	case err != nil:
-		return internal(err)
-	case r.FaultFree != nil:
-		t.reportFaultFree(*r.FaultFree)
-	case r.Seeds != nil:
-		return t.showSeeds(r)
-	case t.result.Verdict == "":
-		t.concludeFromPlans()
+		return exitOrInternal(err)
+	case x.FaultFree != nil:
+		t.reportFaultFree(*x.FaultFree)
+		r.Headline = x.Why
+	case x.Seeds != nil:
+		return t.showSeeds(x)
+	case x.Status == verdict.Undecided:
+		r.Headline = "nothing was tested: " + r.pending[len(r.pending)-1].Message
+	case x.Why != "":
+		r.Headline = x.Why
 	}
+	r.Verdict = verdictOf(x.Conclusion)
 	return nil
 }
 
@@ -203,9 +191,6 @@ func (t *frameworkTest) open(args []string) (err error) {
 	if err := t.takeSettings(t.c, []*scenarios.Scenario{s}); err != nil {
 		return err
 	}
-	if _, err := t.seeds(); err != nil && t.set.Seeds != settings.NoSeeds {
-		return err
-	}
 	t.result.Settings = settingsOf(s).Texts()
 	t.test.replayCommand = withVariables(t.test.replayCommand, t.set)
 	if e := t.set.Origin("no-faults"); t.set.NoFaults && t.test.plan != "" {
@@ -222,23 +207,17 @@ func (t *frameworkTest) open(args []string) (err error) {
 
 // describe turns the flags into the test to run.
 func (t *frameworkTest) describe(s *scenarios.Scenario) error {
-	t.runner = &plansFlags{out: t.out, program: t.scenario.program, words: t.scenario.words}
-	x := t.runner.testOf(s)
-	x.Expect, x.KeepGoing, x.Advice, x.Unmeasured = verdict.Pattern(t.set.Expect), t.set.KeepGoing, t.test.framework.advice(), t.shrinkRuns() == 0
-	x.Verbose, x.FaultsOff = t.set.Verbose, t.set.NoFaults
+	x, err := newTest(regression.Framework, t.set, s)
+	t.sequence, t.runner = x, &plansFlags{out: t.out, program: t.scenario.program, words: t.scenario.words}
+	x.Folders, x.Only, x.PlansIn = distinctFolders(t.test.folders), t.test.plan, t.plansIn
+	x.Advice, x.FaultsOff = t.test.framework.advice(), t.set.NoFaults
 	x.Existing, _ = t.c.Flags().GetBool("no-ensemble") // hunt defines it
-	x.Neighbors = neighbors.Options{When: neighbors.Always, Effort: neighbors.OfTest}
-	if t.set.NoNeighbors {
-		x.Neighbors.When = neighbors.Never
+	// It was a test before it got its marker, so a variable that a job sets for its Go or Java tests must not turn it off.
+	x.RunsAtLeastOnce = x.Existing && invoked.From == settings.Command && t.set.Origin("seeds").Source == settings.Variable
+	x.Progress = func(line string) { t.progress.set("%s", line) }
+	x.Hunt = func(ctx context.Context, cfg hunt.Config) (hunt.Summary, []hunt.Found, error) {
+		return t.huntAndCover(ctx, cfg, x.Progress)
 	}
-	x.PlanFile = func(_ hunt.Found, r *hunt.Repro) string {
-		return filepath.Join(t.test.folders[0], r.FileName())
-	}
-	x.Hunt, x.Progress = t.huntWithProgress, func(line string) { t.progress.set("%s", line) }
-	expired, err := x.AcceptStanding(hunt.Acceptances)
-	if err != nil {
-		return usage("%v", err)
-	}
-	t.sequence, t.result.pending = x, append(t.result.pending, expired...)
-	return nil
+	t.result.pending = append(t.result.pending, x.ExpiryWarnings()...)
+	return err
 }

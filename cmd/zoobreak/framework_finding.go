@@ -19,7 +19,8 @@ import (
 	"github.com/zoobreak/zoobreak/reports"
 )
 
-// report saves a finding under out, and adds it to the result. The first one decides the test. Plan is empty if none was kept.
+// report saves a finding under out, and adds it to the result. The first one gives the headline, and the verdict of a test that
+// is stopped or runs in real time. Plan is empty if none was kept.
 func (t *frameworkTest) report(f hunt.Found, plan, out string) {
 	r := &t.result
 	dir, err := t.save(f, plan, out)
@@ -37,7 +38,7 @@ func (t *frameworkTest) report(f hunt.Found, plan, out string) {
 		r.Signature, r.Plan, r.Dir, r.Replay = f.Finding.Signature, plan, dir, shown.Command
 		r.Headline, body, _ = strings.Cut(body, "\n")
 		r.report.Reset() // what has passed is no news now
-		if t.sequence.Expects(f.Finding) {
+		if !t.sequence.Fails(f.Finding) {
 			r.Verdict, r.Headline = testPassed, "the expected finding shows: "+r.Headline
 		}
 	}

@@ -42,16 +42,15 @@ func (t *frameworkTest) watchLifeline(stop func()) {
 }
 
 // runSequence runs the plans and the seeds. A test that is stopped reports its finding, and without one it has no verdict.
-func (t *frameworkTest) runSequence(ctx context.Context, plans []string, config func() (hunt.Config, error)) error {
-	open := t.sequence.Open
+func (t *frameworkTest) runSequence(ctx context.Context) error {
 	t.sequence.Open = func(r *hunt.Repro) (*scenarios.Scenario, *worker.Pool, error) {
-		s, pool, err := open(r)
+		s, pool, err := t.runner.open(r)
 		if err == nil {
 			context.AfterFunc(ctx, pool.Interrupt)
 		}
 		return s, pool, err
 	}
-	err := t.show(t.sequence.Run(ctx, plans, config))
+	err := t.show(t.sequence.Run(ctx))
 	switch r := &t.result; {
 	case ctx.Err() == nil:
 		return err

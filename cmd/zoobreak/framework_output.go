@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	rec "github.com/zoobreak/zoobreak/history/recorded"
@@ -26,6 +27,15 @@ const (
 	testUndecided testVerdict = "undecided"
 	testBroken    testVerdict = "error"
 )
+
+func verdictOf(c regression.Conclusion) testVerdict {
+	if c.Skipped {
+		return testSkipped
+	}
+	return [...]testVerdict{
+		verdict.Pass: testPassed, verdict.Undecided: testUndecided, verdict.Fail: testFailed, verdict.BadInput: testBroken, verdict.Invalid: testBroken,
+	}[c.Status]
+}
 
 var exitCodeOfTest = map[testVerdict]int{testFailed: exitViolation, testUndecided: exitUnknown, testBroken: exitUsage}
 
@@ -85,8 +95,8 @@ func (r *testResult) showWarnings(t *regression.Test) {
 	for _, w := range t.Shown(r.pending...) {
 		r.Warnings = append(r.Warnings, strings.Join(regression.WarningLines(w, t.Verbose), "\n"))
 		r.Typed = append(r.Typed, typedWarning{w, warnings.GroupOf(w.Kind)})
-		if r.whyNoPass == "" && warnings.FailsOutsideRuns(w.Warning, settingsOf(t.Scenario).Strict) {
-			r.whyNoPass = warnings.WhyItFails(w.Kind) + ": " + w.Message
+		if why := t.FailsOn(w); why != "" && r.whyNoPass == "" {
+			r.whyNoPass = why + ": " + w.Message
 		}
 	}
 	r.pending = nil

@@ -9,22 +9,25 @@ import (
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
-// savedPlans returns the plans of the test's folders.
-func (t *frameworkTest) savedPlans() (files []string, _ error) {
-	for i, folder := range t.test.folders {
-		if !exists(folder) || slices.ContainsFunc(t.test.folders[:i], isSameDir(folder)) {
-			continue
-		}
-		plans, notes, err := t.runner.plansOf(t.scenario.Scenario, filepath.Clean(folder))
-		if err != nil {
-			return nil, usage("%v", err)
-		}
-		files, t.result.pending = append(files, plans...), append(t.result.pending, notes...)
+// plansIn returns the test's plans in one of its folders, which need not exist.
+func (t *frameworkTest) plansIn(folder string) ([]string, error) {
+	if !exists(folder) {
+		return nil, nil
 	}
-	return files, nil
+	return t.runner.plansOf(t.scenario.Scenario, folder, func(w reports.Warning) { t.result.pending = append(t.result.pending, w) })
+}
+
+func distinctFolders(given []string) (all []string) {
+	for _, folder := range given {
+		if !slices.ContainsFunc(all, isSameDir(folder)) {
+			all = append(all, filepath.Clean(folder))
+		}
+	}
+	return all
 }
 
 func isSameDir(a string) func(string) bool {
@@ -62,11 +65,9 @@ func (t *frameworkTest) showPlan(p regression.Plan) error {
 	case p.State == hunt.Drifted:
 		t.result.warn(warnings.PlanUntested, filepath.Base(file), "the plan %s has drifted, and tests nothing: %s", file, p.Says)
 	case p.State == engine.Foreign:
-		t.foreignPlans++
 		t.result.printf("%s: %s: %s\n", file, p.State, p.Says)
 	case p.State != hunt.Fails:
-		t.passedPlans++
-		if t.set.Verbose || t.set.Seeds == settings.NoSeeds || p.State != hunt.Fixed { // otherwise the headline counts it
+		if t.set.Verbose || t.set.Seeds == settings.NoSeeds || t.test.plan != "" || p.State != hunt.Fixed { // otherwise the headline counts it
 			t.result.printf("%s: %s: %s\n", file, p.State, strings.Join(append([]string{p.Says}, p.Excused()...), ". "))
 		}
 	}
@@ -80,20 +81,4 @@ func outOfPlan(out, file string) string {
 		file = "line"
 	}
 	return filepath.Join(out, "plans", strings.TrimSuffix(filepath.Base(file), filepath.Ext(file)))
-}
-
-// concludeFromPlans gives the verdict of a test that runs no seeds.
-func (t *frameworkTest) concludeFromPlans() {
-	switch r := &t.result; {
-	case r.Plans == 0:
-		r.conclude(testSkipped, "it has no saved plans to run, and no seeds")
-	case t.set.Expect != "":
-		r.conclude(testFailed, "%q is expected, and no plan shows it", t.set.Expect)
-	case t.foreignPlans == r.Plans:
-		r.conclude(testSkipped, "all its saved plans are of another architecture and show nothing here, and it has no seeds")
-	case t.passedPlans == 0:
-		r.conclude(testUndecided, "nothing was tested: %s", r.pending[len(r.pending)-1].Message)
-	default:
-		r.conclude(testPassed, "%s passed, and no seed was run", count(t.passedPlans, "plan"))
-	}
 }

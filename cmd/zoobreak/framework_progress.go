@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -59,10 +58,10 @@ func (p *testProgress) announce(text string) {
 	}
 }
 
-// huntWithProgress is hunt.Hunt.
-func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg hunt.Config) (hunt.Summary, []hunt.Found, error) {
+// follow makes a hunt show its progress and its findings, and end its runs with ctx.
+func (t *frameworkTest) follow(ctx context.Context, cfg *hunt.Config) {
 	context.AfterFunc(ctx, cfg.Pool.Interrupt)
-	status, shrunk := newSearchStatus(cfg, t.test.framework), ""
+	status, shrunk := newSearchStatus(*cfg, t.test.framework), ""
 	t.progress.follow(status.String)
 	cfg.Listen.Progress = func(s hunt.Summary) {
 		status.update(s)
@@ -70,22 +69,15 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg hunt.Config) (
 			t.progress.announce(why)
 		}
 	}
-	cfg.AfterSeeds = func(step string) { t.progress.set("%s", step) }
+	cfg.AfterSeeds = t.sequence.Progress
 	cfg.Finished = func(f hunt.Found) {
 		t.progress.follow(status.String)
-		if cfg.KeepGoing && t.fails(f) { // otherwise another finding may be reported in its place
+		if cfg.KeepGoing && t.sequence.IsNews(f) { // otherwise another finding may be reported in its place
 			t.announce(f)
 		}
 	}
-	var announced *outcome.Outcome // the other findings of a run are mostly symptoms of its first
-	keepPlan := cfg.Listen.Seen
-	cfg.Listen.Seen = func(f hunt.Found) {
-		keepPlan(f)
-		if ctx.Err() != nil { // the result follows at once
-			return
-		}
-		if f.Outcome != announced && t.fails(f) {
-			announced = f.Outcome
+	t.sequence.Failing = func(f hunt.Found) {
+		if ctx.Err() == nil { // otherwise the result follows at once
 			f.Notes = []string{"It was saved as it was found, before shrinking."}
 			t.announce(f)
 		}
@@ -97,11 +89,6 @@ func (t *frameworkTest) huntWithProgress(ctx context.Context, cfg hunt.Config) (
 	cfg.Listen.Shrinking = func(s reports.ShrinkStep) {
 		t.progress.set("found %q; shrinking and confirming it: after %s, the plan has %s", shrunk, count(s.Runs, "run"), s.Size)
 	}
-	return t.huntAndCover(ctx, cfg, func(text string) { t.progress.set("%s", text) })
-}
-
-func (t *frameworkTest) fails(f hunt.Found) bool {
-	return !t.sequence.Expects(f.Finding) && !slices.Contains(t.sequence.Tolerated, f.Finding.Rule)
 }
 
 // announce writes the report of a finding as it is now, because shrinking and the rest of the hunt can take minutes.

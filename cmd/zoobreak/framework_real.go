@@ -56,7 +56,11 @@ func buildLine(f framework) string {
 const thisPlatform = runtime.GOOS + "/" + runtime.GOARCH
 
 // runReal replays the plans until one reproduces. Without any it makes a run without faults.
-func (t *frameworkTest) runReal(plans []string) error {
+func (t *frameworkTest) runReal() error {
+	plans, err := t.sequence.SavedPlans()
+	if err != nil {
+		return err
+	}
 	if err := scenarios.AdmitRealTime(t.scenario.Scenario); err != nil { // a build gives the option to all tests
 		t.result.conclude(testSkipped, "only clients of ZooKeeper run in real time, and this test does not: %v", err)
 		return nil
@@ -71,7 +75,7 @@ func (t *frameworkTest) runReal(plans []string) error {
 		if err != nil {
 			return err
 		}
-		x.Accepted = append(t.sequence.Patterns(), t.sequence.Tolerated...)
+		x.Accepted = t.sequence.Ignored()
 		if last, err = runReal(t.c, x); err != nil {
 			return err
 		}

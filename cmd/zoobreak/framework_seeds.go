@@ -27,19 +27,19 @@ func (t *frameworkTest) showSeeds(x *regression.Result) error {
 	if x.Verbose {
 		defer r.printf("%s\n", x.Seeds.Config.Pool.Lab.Activity().Purposes())
 	}
+	r.Verdict = verdictOf(x.Conclusion)
 	switch {
-	case r.Verdict != "":
-	case v.Status == verdict.Pass && r.skipsItself():
-	case v.Status == verdict.Pass:
-		t.pass(x)
-	case v.Status > verdict.Fail:
-		return exit{v.Status.ExitCode(), v.Explain(false)}
-	case v.Status == verdict.Fail:
-		r.conclude(testFailed, "%s", x.WhyNoPass(""))
-	default:
+	case x.Status > verdict.Fail:
+		return exit{x.Status.ExitCode(), v.Explain(false)}
+	case r.Signature != "": // a finding has the headline
+	case x.Status == verdict.Fail:
+		r.conclude(testFailed, "%s", x.Why)
+	case x.Status == verdict.Undecided:
 		r.conclude(testUndecided, "the hunt has no verdict: %s", v.Explain(false))
-		fmt.Fprintln(&r.report, printable.Lines(x.WhyNoPass("")))
+		fmt.Fprintln(&r.report, printable.Lines(x.Why))
 		printNeverHeld(&r.report, r.Declared)
+	case !r.skipsItself():
+		t.pass(x)
 	}
 	return nil
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -18,20 +17,15 @@ import (
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
-	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
-	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
-// What hunt does when it is not told otherwise.
-const (
-	defaultOut = "zoobreak-out"
-	shrinkRuns = 400
-)
+const defaultOut = "zoobreak-out"
 
 // huntFlags are the command's flags as given.
 type huntFlags struct {
@@ -98,47 +92,10 @@ Without arguments it hunts go-zookeeper/zk's Lock through all seeds, and then si
 	return takesPlans(takesProgram(c), &f.test)
 }
 
-func (f huntFlags) config(hunted []*scenarios.Scenario) (cfg hunt.Config, err error) {
-	cfg = hunt.Config{Scenarios: hunted, For: f.set.For, Bugs: f.bugs, KeepGoing: f.set.KeepGoing, Confirm: defaults.Confirmations, Shrink: f.shrinkRuns(), Canary: defaults.CanaryRuns, From: 1}
-	for _, s := range cfg.Scenarios {
-		if err := s.AdmitBugs(f.bugs); err != nil && s.Test == nil { // a test says so itself
-			return cfg, usage("%v", err)
-		}
-	}
-	if f.schedule != "" {
-		if cfg.Schedule, err = guest.ParseSchedule(f.schedule); err != nil {
-			return cfg, usage("--schedule: %v", err)
-		}
-	}
-	cfg.Strategy = f.set.Strategy
-	if f.shard != "" {
-		if cfg.Shard, err = parseShard(f.shard); err != nil {
-			return cfg, err
-		}
-		cfg.KeepGoing = true // where one shard stops says nothing about the others
-	}
-	if f.set.For == 0 {
-		seeds, err := f.seeds()
-		cfg.From, cfg.To, cfg.Only = seeds.First, seeds.Last, seeds.Only
-		if cfg.Only != nil && f.shard != "" {
-			return cfg, usage("--shard %s: there is only one seed, %v, to split", f.shard, *cfg.Only)
-		}
-		return cfg, err
-	}
-	if f.shard == "" { // shards must agree on their seeds
-		cfg.From = defaults.FreshSeed(rand.Uint64())
-	}
-	return cfg, nil
-}
-
-// prepare returns the campaign that the command line asks for, with its workers, and the test that is hunted, if one is.
-func (f *huntFlags) prepare(c *cobra.Command, args []string) (cfg hunt.Config, test *usertest.Test, err error) {
+// open returns the test that the command line asks for, and the Go test that it hunts, if it does.
+func (f *huntFlags) open(c *cobra.Command, args []string) (*regression.Test, *usertest.Test, error) {
 	if err := errors.Join(f.canWrite("--result", f.result), f.canWrite("--junit", f.junit)); err != nil {
-		return cfg, nil, usage("%v", err)
-	}
-	first := func() {}
-	if tours(c, args) {
-		first = func() { foretaste(c, cfg.Scenarios, f.out) }
+		return nil, nil, usage("%v", err)
 	}
 	bare := len(args) == 0
 	if bare {
@@ -149,34 +106,57 @@ func (f *huntFlags) prepare(c *cobra.Command, args []string) (cfg hunt.Config, t
 		err = cmp.Or(admitExpectations(hunted), f.takeSettings(c, hunted))
 	}
 	if err != nil {
-		return cfg, test, err
+		return nil, nil, err
 	}
 	if test != nil && f.set.Cover && c.Flags().Changed("cover") {
-		return cfg, test, usage("--cover: for the coverage of the test %s, run it with go test -cover", test.Name)
+		return nil, nil, usage("--cover: for the coverage of the test %s, run it with go test -cover", test.Name)
 	}
 	f.set.KeepGoing = f.set.KeepGoing || bare
-	if cfg, err = f.config(hunted); err != nil {
-		return cfg, test, err
+	t, err := newTest(regression.HuntCommand, f.set, hunted...)
+	return t, test, err
+}
+
+// prepare adds the flags that are no settings to a hunt, and gives it workers. First runs before a build for tier B.
+func (f huntFlags) prepare(c *cobra.Command, cfg *hunt.Config, test *usertest.Test, first func()) (err error) {
+	cfg.Bugs = f.bugs
+	for _, s := range cfg.Scenarios {
+		if err := s.AdmitBugs(f.bugs); err != nil && s.Test == nil { // a test says so itself
+			return usage("%v", err)
+		}
 	}
-	inProcess := func(s *scenarios.Scenario) bool { return !s.HasGuests() || s.HasInProcessGuests() }
-	if f.set.For > 0 && f.set.Origin("keep-going").Name == "" && !slices.ContainsFunc(hunted, inProcess) {
-		cfg.KeepGoing = true // the first failure of a real system is often not the one that matters
+	if f.schedule != "" {
+		if cfg.Schedule, err = guest.ParseSchedule(f.schedule); err != nil {
+			return usage("--schedule: %v", err)
+		}
 	}
-	cfg.FinishSweep = f.set.Seeds == "" && f.set.For == 0
-	ofUser := func(s *scenarios.Scenario) bool { return s.Test != nil || !inProcess(s) }
-	cfg.ShrinkByCost = f.set.Shrink == nil && slices.ContainsFunc(hunted, ofUser)
-	cfg.PastLimitations, cfg.Expected = true, expectedBy(hunted)
-	if err := exactlyAfter(first, c, hunted...); err != nil {
-		return cfg, test, err
+	if err := f.takeShard(cfg); err != nil {
+		return err
+	}
+	if err := exactlyAfter(first, c, cfg.Scenarios...); err != nil {
+		return err
 	}
 	if test != nil {
 		cfg.Pool, err = testPool(f.set.Workers, test)
-		return cfg, test, err
+		return err
 	}
-	if cfg.Pool, cfg.Code, err = f.pool(c, hunted); err == nil && f.all {
+	if cfg.Pool, cfg.Code, err = f.pool(c, cfg.Scenarios); err == nil && f.all {
 		cfg.Pool.CPULimit = hungAfter
 	}
-	return cfg, test, err
+	return err
+}
+
+func (f huntFlags) takeShard(cfg *hunt.Config) (err error) {
+	if f.shard == "" {
+		return nil
+	}
+	if cfg.Shard, err = parseShard(f.shard); err == nil && cfg.Only != nil {
+		return usage("--shard %s: there is only one seed, %v, to split", f.shard, *cfg.Only)
+	}
+	cfg.KeepGoing = true // where one shard stops says nothing about the others
+	if cfg.For > 0 {
+		cfg.From = 1 // shards must agree on their seeds
+	}
+	return err
 }
 
 // canWrite says why a file that is written when the hunt is over could not be.
@@ -208,35 +188,38 @@ func within(dir, path string) bool {
 	return errors.Join(err, err2, err3) == nil && filepath.IsLocal(below)
 }
 
-// begin returns the result of a hunt that has run nothing yet.
-func (f huntFlags) begin(cfg hunt.Config, test *usertest.Test) (r *hunt.Result, err error) {
-	v := self.Version()
-	r = hunt.Begin(cfg, v.Version, v.Revision)
-	if test != nil && f.result != "" {
-		r.Program.Source, err = test.Source()
-	}
-	return r, err
+// plainHunt shows a test that has no saved plans.
+type plainHunt struct {
+	*printer
+	flags  huntFlags
+	toured bool
+
+	// These are set by start.
+	board  *board
+	result *hunt.Result    // for --result and the overview
+	ctx    context.Context // Ctrl-C cancels it
+	stop   func()
 }
 
 // listener shows a hunt's runs and findings as they come, and adds the findings to its result.
-func (p *printer) listener(ctx context.Context, b *board, result *hunt.Result, tour bool) hunt.Listener {
+func (h *plainHunt) listener() hunt.Listener {
 	return hunt.Listener{
-		Run: p.run, Closer: b.closer, Shrinking: p.shrinking(0), Undecided: p.undecided,
+		Run: h.run, Closer: h.board.closer, Shrinking: h.shrinking(0), Undecided: h.undecided,
 		Progress: func(s hunt.Summary) {
-			p.progress(s)
-			b.progress(s)
+			h.progress(s)
+			h.board.progress(s)
 		},
 		Seen: func(x hunt.Found) {
-			p.saveAsSeen(x)
-			if !tour { // the tour has shown a finding already
-				p.seen(x)
+			h.saveAsSeen(x)
+			if !h.toured { // the tour has shown a finding already
+				h.seen(x)
 			}
 		},
 		Finding: func(x hunt.Found) error {
-			result.Tell(x, p.dir)
-			b.found = append(b.found, x.Told())
-			p.hurried = ctx.Err() != nil
-			return p.finding(x)
+			h.result.Tell(x, h.dir)
+			h.board.found = append(h.board.found, x.Told())
+			h.hurried = h.ctx.Err() != nil
+			return h.finding(x)
 		},
 	}
 }
@@ -248,85 +231,100 @@ const ballastSize = 24 << 20
 func runHunt(c *cobra.Command, args []string, f huntFlags) error {
 	defer runtime.KeepAlive(make([]byte, ballastSize))
 	f.all = slices.Contains(args, allScenarios)
-	cfg, test, err := f.prepare(c, args)
+	t, test, err := f.open(c, args)
 	if err != nil {
 		return err
 	}
-	defer cfg.Pool.Close()
+	h := &plainHunt{flags: f, toured: tours(c, args), stop: func() {}, printer: &printer{
+		c: c, out: c.OutOrStdout(), dir: f.out, test: test, json: asJSON(c), verbose: f.set.Verbose, all: f.all,
+	}}
+	defer func() { h.stop() }()
+	t.Prepare = func(cfg *hunt.Config) error { return h.start(t, cfg) }
+	t.Hunt = h.hunt
+	r, err := t.Run(c.Context())
+	if err != nil {
+		return exitOrInternal(err)
+	}
+	return cmp.Or(internal(h.finish(r)), exitAs(r.Conclusion))
+}
+
+// start gives the hunt its workers, its journal and its listener, and says what is hunted.
+func (h *plainHunt) start(t *regression.Test, cfg *hunt.Config) (err error) {
+	c, f, first := h.c, h.flags, func() {}
+	if h.toured {
+		first = func() { foretaste(c, cfg.Scenarios, f.out) }
+	}
+	if err := f.prepare(c, cfg, h.test, first); err != nil {
+		return err
+	}
+	ctx, stop := untilInterrupt(cfg.Pool)
+	h.ctx, h.stop = ctx, func() { stop(); cfg.Pool.Close() }
 	if err := checkOut(f.out); err != nil { // a hunt that passes needs no files
 		warnNow(c.ErrOrStderr(), warnings.NotSaved, "%v; no finding can be saved", err)
 	}
 	f.noteVariables(c)
-	if cfg.Journal, err = openJournal(c.ErrOrStderr(), cfg, test, f); err != nil {
-		return internal(err)
+	if cfg.Journal, err = openJournal(c.ErrOrStderr(), *cfg, h.test, f); err != nil {
+		return err
 	}
 	cfg.From = cfg.Journal.From
-	accepted, expired, err := hunt.ReadAcceptances(hunt.Acceptances, time.Now())
-	if err != nil {
-		return usage("%v", err)
+	h.started, h.status, h.inFull = time.Now(), newStatusLine(), os.Getenv(previewedEnv) != ""
+	v := self.Version()
+	h.result, h.board = hunt.Begin(*cfg, v.Version, v.Revision), newBoard(h.printer, *cfg)
+	if h.test != nil && f.result != "" {
+		if h.result.Program.Source, err = h.test.Source(); err != nil {
+			return err
+		}
 	}
-	cfg.Accept = slices.Clone(f.set.Accept)
-	for _, a := range accepted {
-		cfg.Accept = append(cfg.Accept, a.Rule)
-	}
-	ctx, stop := untilInterrupt(cfg.Pool)
-	defer stop()
-	p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, test: test, json: asJSON(c), started: time.Now(),
-		verbose: f.set.Verbose, keepGoing: cfg.KeepGoing, all: f.all, status: newStatusLine(), inFull: os.Getenv(previewedEnv) != ""}
-	result, err := f.begin(cfg, test)
-	if err != nil {
-		return internal(err)
-	}
-	b := newBoard(p, cfg)
-	cfg.Listen = p.listener(ctx, b, result, tours(c, args))
-	cfg.AfterSeeds, cfg.Finished = p.step, p.saveFinished
+	cfg.Listen, cfg.AfterSeeds, cfg.Finished = h.listener(), h.step, h.saveFinished
 	if f.result != "" { // what nobody will read is not kept: it grows with every run
-		cfg.Listen.Record = result.Add
+		cfg.Listen.Record = h.result.Add
 	}
-	for _, s := range cfg.Scenarios {
-		describeCompose(c.ErrOrStderr(), s, f.set.Verbose)
-		suggestWorkload(c.ErrOrStderr(), s)
+	h.begin(*cfg)
+	h.accepts(t)
+	return h.board.write()
+}
+
+func (h *plainHunt) hunt(_ context.Context, cfg hunt.Config) (hunt.Summary, []hunt.Found, error) {
+	h.awaitFirstSeed(cfg)
+	summary, found, err := h.flags.huntAndCover(h.ctx, cfg, func(text string) { fmt.Fprintln(h.c.ErrOrStderr(), "zoobreak:", text) })
+	h.endWait()
+	if h.verbose && !h.json {
+		h.starts(cfg.Pool.Starts())
 	}
-	p.begin(cfg)
-	p.accepts(accepted, expired)
-	if err := b.write(); err != nil {
-		return internal(err)
-	}
-	p.awaitFirstSeed(cfg)
-	summary, found, err := f.huntAndCover(ctx, cfg, func(text string) { fmt.Fprintln(c.ErrOrStderr(), "zoobreak:", text) })
-	p.endWait()
-	if p.verbose && !p.json {
-		p.starts(cfg.Pool.Starts())
-	}
+	return summary, found, err
+}
+
+// finish ends a tour, writes the files of the whole hunt, and prints its summary.
+func (h *plainHunt) finish(r *regression.Result) (err error) {
+	f, s, cfg := h.flags, r.Seeds, r.Seeds.Config
 	var taught group
-	if err == nil && tours(c, args) {
-		taught, err = p.teach(ctx, cfg.Pool)
+	if h.toured {
+		if taught, err = h.teach(h.ctx, cfg.Pool); err != nil {
+			return err
+		}
 	}
-	if err == nil {
-		err = b.end(summary, ctx.Err() != nil)
+	interrupted := h.ctx.Err() != nil
+	if err := h.board.end(s.Summary, interrupted); err != nil {
+		return err
+	}
+	h.result.End(s.Summary)
+	if f.result != "" {
+		h.result.Inputs = inputsOfShard(cfg, h.started)
+		err = h.result.Save(f.result)
+	}
+	if err == nil && f.junit != "" {
+		err = saveJUnit(f.junit, f.out, cfg.Scenarios, s.Summary, s.Found)
 	}
 	if err != nil {
-		return internal(err)
+		return err
 	}
-	result.End(summary)
-	if f.result != "" {
-		result.Inputs = inputsOfShard(cfg, p.started)
-		if err := result.Save(f.result); err != nil {
-			return internal(err)
-		}
-	}
-	if f.junit != "" {
-		if err := saveJUnit(f.junit, f.out, cfg.Scenarios, summary, found); err != nil {
-			return internal(err)
-		}
-	}
-	p.end(summary, told(found), taught, ctx.Err() != nil)
-	p.profile(cfg.Code)
-	p.overview(result.Program, summary, told(found), taught, ctx.Err() != nil)
-	if ctx.Err() == nil {
+	h.end(r, taught, interrupted)
+	h.profile(cfg.Code)
+	h.overview(h.result.Program, s.Summary, told(s.Found), taught, interrupted)
+	if h.ctx.Err() == nil {
 		cfg.Journal.Remove() // one that stays is only read again
 	}
-	return exitWith(summary.Results()...)
+	return nil
 }
 
 // interruptGrace is how long runs may go on after Ctrl-C. It is enough to replay a finding of a fast scenario for its timeline.

@@ -8,6 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/hunt/search"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
@@ -61,24 +63,17 @@ func (f *huntFlags) admitStrategy(hunted []*scenarios.Scenario) error {
 	return nil
 }
 
-// seeds returns those of a hunt that is not limited by time.
-func (f *huntFlags) seeds() (scenarios.Seeds, error) {
-	text := cmp.Or(f.set.Seeds, settings.UsualSeeds(len(f.test.folders) > 0))
-	if text == settings.NoSeeds && len(f.test.folders) > 0 { // see runsAtLeastOnce
-		text = "1..1"
+// newTest returns the driver's test for a command. It has the acceptances of the working directory.
+func newTest(front regression.Front, x settings.Resolved, hunted ...*scenarios.Scenario) (*regression.Test, error) {
+	t := regression.New(front, x, hunted)
+	t.Expected, t.Advice = expectedBy(hunted), framework("").advice()
+	if _, err := t.Config(); err != nil && front != regression.PlansCommand { // before any plan runs
+		return t, usage("%s %v", x.Origin("seeds").Spelling, err)
 	}
-	seeds, err := scenarios.ParseSeeds(text)
-	if err != nil {
-		return seeds, usage("%s %v", f.set.Origin("seeds").Spelling, err)
+	if err := t.AcceptStanding(hunt.Acceptances); err != nil {
+		return t, usage("%v", err)
 	}
-	return seeds, nil
-}
-
-func (f *huntFlags) shrinkRuns() int {
-	if f.set.Shrink == nil {
-		return shrinkRuns
-	}
-	return *f.set.Shrink
+	return t, nil
 }
 
 // withVariables makes a test's own command independent of the variables and options of the build that prints it.

@@ -55,7 +55,7 @@ func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayF
 	o, done := neighborOptions(c, s.scenario, path, neighbors.IfSaved)
 	o.Effort = neighbors.OfReplay
 	var standing regression.Test
-	_, _ = standing.AcceptStanding(hunt.Acceptances) // a broken file is no reason to refuse a replay
+	_ = standing.AcceptStanding(hunt.Acceptances) // a broken file is no reason to refuse a replay
 	o.Accepted = append(standing.Patterns(), expectations([]*scenarios.Scenario{s.scenario})...)
 	o.Exact = neighbors.Exact{Fresh: true, History: true, Trace: flags.trace || flags.out != "", Until: flags.until}
 	x, err := r.Check(c.Context(), s.pool, o)

@@ -19,6 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/progress"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
@@ -111,16 +112,11 @@ func plans(c *cobra.Command, args []string, f plansFlags) error {
 	} else {
 		printKept(c, all)
 	}
-	return exitWithPlans(all)
-}
-
-// exitWithPlans leaves out the foreign plans if there are others: a team with both architectures has some in every folder.
-func exitWithPlans(all []keptLine) error {
-	own := slices.DeleteFunc(slices.Clone(all), func(l keptLine) bool { return l.State == engine.Foreign })
-	if len(own) == 0 {
-		return exitWithEach(all)
+	var states []hunt.Kept
+	for _, l := range all {
+		states = append(states, l.Kept)
 	}
-	return exitWithEach(own)
+	return exitAs(regression.ConcludePlans(states))
 }
 
 // keeper is a package, and those of its saved plans that one build of its tests can run.

@@ -66,28 +66,28 @@ func (f *plansFlags) runFolders(c *cobra.Command, folders []string) error {
 		return err
 	}
 	defer f.closePool()
-	t := f.testOf(s)
-	if _, err := t.AcceptStanding(hunt.Acceptances); err != nil {
-		return usage("%v", err)
+	t, err := newTest(regression.PlansCommand, settingsOf(s), s)
+	if err != nil {
+		return err
+	}
+	t.Folders, t.Open = folders, f.open
+	t.PlansIn = func(folder string) ([]string, error) {
+		return f.plansOf(s, folder, func(note reports.Warning) { fmt.Fprintln(c.ErrOrStderr(), "zoobreak:", note.Message) })
 	}
 	var all []keptLine
-	for _, folder := range folders {
-		files, notes, err := f.plansOf(s, folder)
-		if err != nil {
-			return usage("%v", err)
+	var endProgress func()
+	t.BeforePlan = func(file string) { t.Neighbors, endProgress = neighborOptions(c, s, file, neighbors.Always) }
+	t.AfterPlan = func(p regression.Plan) error {
+		l, err := f.lineOf(c, t, p)
+		endProgress()
+		if all = append(all, l); err == nil && asJSON(c) {
+			return printJSON(c, l)
 		}
-		for _, note := range notes {
-			fmt.Fprintln(c.ErrOrStderr(), "zoobreak:", note.Message)
-		}
-		for _, file := range files {
-			l, err := f.runPlan(c, t, file)
-			if err == nil && asJSON(c) {
-				err = internal(printJSON(c, l))
-			}
-			if all = append(all, l); err != nil {
-				return err
-			}
-		}
+		return err
+	}
+	r, err := t.Run(c.Context())
+	if err != nil {
+		return exitOrInternal(err)
 	}
 	if !asJSON(c) {
 		printFailedPlans(c, all)
@@ -96,7 +96,7 @@ func (f *plansFlags) runFolders(c *cobra.Command, folders []string) error {
 	if err := savePlansJUnit(f.junit, all); err != nil {
 		return internal(err)
 	}
-	return exitWithPlans(all)
+	return exitAs(r.Conclusion)
 }
 
 func (f *plansFlags) addTo(c *cobra.Command, folders []string) error {
@@ -136,39 +136,23 @@ func (f *plansFlags) scenarioFor(clients int) (*scenarios.Scenario, error) {
 	return find(programScenario)
 }
 
-// testOf returns the part of a test that runs saved plans.
-func (f *plansFlags) testOf(s *scenarios.Scenario) *regression.Test {
-	t := &regression.Test{
-		Scenario: s, Tolerated: expectations([]*scenarios.Scenario{s}), Open: f.open,
-		Repro: func(found hunt.Found) *hunt.Repro { return found.Repro("") },
-	}
-	for _, pattern := range settingsOf(s).Accept {
-		t.Accepted = append(t.Accepted, regression.Acceptance{Rule: pattern})
-	}
-	return t
-}
-
-// runPlan returns an error only if no other plan could run either.
-func (f *plansFlags) runPlan(c *cobra.Command, t *regression.Test, file string) (keptLine, error) {
-	var done func()
-	t.Neighbors, done = neighborOptions(c, t.Scenario, file, neighbors.Always)
-	defer done()
-	p := t.Examine(c.Context(), file, nil, neighbors.Always)
+// lineOf describes a plan that has run, and saves its finding. It returns an error only if no other plan could run either.
+func (f *plansFlags) lineOf(c *cobra.Command, t *regression.Test, p regression.Plan) (keptLine, error) {
 	l := keptLine{Type: "plan", Kept: p.Kept}
 	if p.State == hunt.Unreadable {
-		return l, internal(p.Err)
+		return l, p.Err
 	}
 	if note := changedInputs(p.Repro, p.Exact); note != "" {
-		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s: %s\n", file, note)
+		printable.Fprintf(c.ErrOrStderr(), "zoobreak: note: %s: %s\n", p.File, note)
 	}
 	if p.State != hunt.Fails {
 		return l, nil
 	}
 	l.Drifted = p.Found.Plan != p.Repro.Plan
-	if err := f.saveFailure(&l, p.Found, p.Pool); err != nil {
-		return l, internal(err)
+	if err := f.saveFailure(&l, p.Found); err != nil {
+		return l, err
 	}
-	return l, internal(f.update(c, t, &l, p.Repro, p.Found))
+	return l, f.update(c, t, &l, p.Repro, p.Found)
 }
 
 // update rewrites the file of a failing plan, if the user has asked for that. With --refresh, a neighbor that fails takes the
@@ -188,7 +172,7 @@ func (f *plansFlags) update(c *cobra.Command, t *regression.Test, l *keptLine, r
 		r = t.WithOriginal(found)
 	}
 	_, shown := found.Outcome.Find(r.Signature)
-	if !shown || r.Neighbors.Measured() || settingsOf(t.Scenario).NoNeighbors {
+	if !shown || r.Neighbors.Measured() || t.Settings.NoNeighbors {
 		return nil
 	}
 	err := t.Rewrite(c.Context(), f.pool, l.File, r, found)
@@ -235,8 +219,7 @@ func (f *plansFlags) open(r *hunt.Repro) (*scenarios.Scenario, *worker.Pool, err
 }
 
 // saveFailure saves the finding of a plan with its reports.
-func (f *plansFlags) saveFailure(l *keptLine, found hunt.Found, pool *worker.Pool) (err error) {
-	found.FindCause(pool)
+func (f *plansFlags) saveFailure(l *keptLine, found hunt.Found) (err error) {
 	if err := hunt.MakeOut(f.out); err != nil {
 		return err
 	}

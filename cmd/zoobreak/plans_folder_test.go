@@ -19,7 +19,7 @@ func TestRefreshReplacesAPlanOnlyForItsOwnSignature(t *testing.T) {
 	c.SetContext(t.Context())
 	now := outcome.Finding{Rule: "lost", Signature: "lost: a write"}
 	found := hunt.Found{Scenario: s, Plan: s.Draw(1), Finding: now, Outcome: &outcome.Outcome{Checks: []outcome.Check{{Findings: []outcome.Finding{now}}}}}
-	test := &regression.Test{Scenario: s, Unmeasured: true, Repro: func(f hunt.Found) *hunt.Repro {
+	test := &regression.Test{Unmeasured: true, Repro: func(f hunt.Found) *hunt.Repro {
 		return &hunt.Repro{Plan: f.Plan, Signature: f.Finding.Signature}
 	}}
 	for saved, replaced := range map[string]bool{now.Signature: true, "": true, "lost: an update": false} {

@@ -18,17 +18,21 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
-// plansOf lists the plans of a folder that a scenario must run, and returns a note about those that it leaves out.
+// plansOf lists the plans of a folder that a scenario must run, and gives a note about those that it leaves out.
 //
 // Scenarios may share a folder. But the plans of a scenario that was renamed must not stop running unnoticed. So a plan is
 // left out only if its scenario is known to exist, or if this scenario has plans here too.
-func (f *plansFlags) plansOf(s *scenarios.Scenario, folder string) (files []string, notes []reports.Warning, err error) {
-	files, err = hunt.PlansIn(folder)
+func (f *plansFlags) plansOf(s *scenarios.Scenario, folder string, note func(reports.Warning)) ([]string, error) {
+	files, err := hunt.PlansIn(folder)
 	if errors.Is(err, fs.ErrNotExist) && isProposedFolder(folder) {
-		return nil, []reports.Warning{regression.Warning(warnings.PlanUntested, folder, "%s does not exist yet; a finding's \"%s\" command creates it", folder, toKeep)}, nil
+		note(regression.Warning(warnings.PlanUntested, folder, "%s does not exist yet; a finding's \"%s\" command creates it", folder, toKeep))
+		return nil, nil
 	}
-	if err != nil || slices.Equal(files, []string{folder}) { // a plan that is named is never left out
-		return files, nil, err
+	if err != nil {
+		return nil, usage("%v", err)
+	}
+	if slices.Equal(files, []string{folder}) { // a plan that is named is never left out
+		return files, nil
 	}
 	plans := map[string][]string{} // by scenario
 	for _, file := range files {
@@ -39,11 +43,14 @@ func (f *plansFlags) plansOf(s *scenarios.Scenario, folder string) (files []stri
 	}
 	for _, other := range slices.Sorted(maps.Keys(plans)) {
 		if other != s.Name && (len(plans[s.Name]) > 0 || f.scenarioExists(other)) {
-			notes = append(notes, regression.Warning(warnings.PlanUntested, other, "not run: %s of the scenario %s in %s", count(len(plans[other]), "plan"), other, folder))
+			note(regression.Warning(warnings.PlanUntested, other, "not run: %s of the scenario %s in %s", count(len(plans[other]), "plan"), other, folder))
 			files = slices.DeleteFunc(files, func(file string) bool { return slices.Contains(plans[other], file) })
 		}
 	}
-	return files, append(notes, regression.Strays(folder)...), nil
+	for _, w := range regression.Strays(folder) {
+		note(w)
+	}
+	return files, nil
 }
 
 // ownerOf returns the name of a plan's scenario. Nothing says which file a plan with a shared name came from, so each file that

@@ -30,26 +30,29 @@ type printer struct {
 	toldUnchecked bool
 	config        hunt.Config
 
-	c         *cobra.Command
-	out       io.Writer
-	dir       string
-	test      *usertest.Test // that is hunted; nil for scenarios
-	json      bool
-	verbose   bool
-	keepGoing bool
-	all       bool          // the scenarios are too many to list
-	inFull    bool          // a finding was printed with its timeline; unless verbose, the others get one line
-	hurried   bool          // the hunt was interrupted, so plots are left to the command report
-	status    *statusLine   // nil shows no progress
-	search    *searchStatus // nil outside a hunt
-	endWait   func()        // see awaitFirstSeed
-	saved     publisher
-	started   time.Time
-	err       error
+	c       *cobra.Command
+	out     io.Writer
+	dir     string
+	test    *usertest.Test // that is hunted; nil for scenarios
+	json    bool
+	verbose bool
+	all     bool          // the scenarios are too many to list
+	inFull  bool          // a finding was printed with its timeline; unless verbose, the others get one line
+	hurried bool          // the hunt was interrupted, so plots are left to the command report
+	status  *statusLine   // nil shows no progress
+	search  *searchStatus // nil outside a hunt
+	endWait func()        // see awaitFirstSeed
+	saved   publisher
+	started time.Time
+	err     error
 }
 
 func (p *printer) begin(cfg hunt.Config) {
 	p.config = cfg
+	for _, s := range cfg.Scenarios {
+		describeCompose(p.c.ErrOrStderr(), s, p.verbose)
+		suggestWorkload(p.c.ErrOrStderr(), s)
+	}
 	if p.json {
 		return
 	}
@@ -88,14 +91,16 @@ func determinism(all []*scenarios.Scenario) string {
 }
 
 // accepts says what is no failure here, by the file that tests have too.
-func (p *printer) accepts(accepted, expired []hunt.Acceptance) {
+func (p *printer) accepts(t *regression.Test) {
 	if p.json {
 		return
 	}
-	for _, a := range accepted {
-		printable.Fprintf(p.out, "%s accepts %s: %s\n", hunt.Acceptances, a.Rule, a.Reason)
+	for _, a := range t.Accepted {
+		if a.Standing {
+			printable.Fprintf(p.out, "%s accepts %s: %s\n", hunt.Acceptances, a.Rule, a.Reason)
+		}
 	}
-	for _, a := range expired {
+	for _, a := range t.Expired {
 		printable.Fprintf(p.out, "%s no longer accepts %s: that expired on %s\n", hunt.Acceptances, a.Rule, a.Until)
 	}
 }
@@ -319,7 +324,8 @@ func told(found []hunt.Found) (all []hunt.Told) {
 	return all
 }
 
-func (p *printer) end(s hunt.Summary, found []hunt.Told, taught group, interrupted bool) {
+func (p *printer) end(r *regression.Result, taught group, interrupted bool) {
+	s, found := r.Seeds.Summary, told(r.Seeds.Found)
 	activity := p.config.Pool.Lab.Activity()
 	if p.json {
 		line := lineOfSummary(s)
@@ -342,26 +348,21 @@ func (p *printer) end(s hunt.Summary, found []hunt.Told, taught group, interrupt
 		printFindings(p.out, own, taught)
 		return
 	}
-	if len(found)+len(taught.found) == 0 && s.Verdict().Status == verdict.Pass {
-		p.pass(s)
+	if len(found)+len(taught.found) == 0 && r.Status == verdict.Pass {
+		p.pass(r)
 		return
 	}
-	if len(found) == 1 && len(taught.found) == 0 && !p.keepGoing { // a table would repeat its report
+	if len(found) == 1 && len(taught.found) == 0 && !p.config.KeepGoing { // a table would repeat its report
 		printable.Fprintf(p.out, "  Signature:     %s\n", found[0].Finding.Signature)
 	} else {
 		printFindings(p.out, own, taught)
 	}
-	printBrief(p.out, s, own.title, p.keepGoing)
+	printBrief(p.out, s, own.title, p.config.KeepGoing)
 }
 
 // pass prints what a test would.
-func (p *printer) pass(s hunt.Summary) {
-	test := &regression.Test{Advice: framework("").advice()}
-	for _, pattern := range p.config.Accept {
-		test.Accepted = append(test.Accepted, regression.Acceptance{Rule: pattern})
-	}
-	result := regression.Result{Test: test, Seeds: &regression.Seeds{Summary: s, Config: p.config}}
-	pass := result.Pass()
+func (p *printer) pass(r *regression.Result) {
+	s, pass := r.Seeds.Summary, r.Pass()
 	printWarnings(p.out, slices.Concat(s.Warnings, pass.Warnings), false)
 	fmt.Fprintf(p.out, "\n%s (%.1fs)\n%s\n", pass.Headline, time.Duration(s.WallNS).Seconds(), strings.Join(pass.Lines, "\n"))
 	if s.Code != nil {

@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
@@ -36,7 +37,7 @@ func shrinkCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error { return shrink(c, args[0], f) },
 	}
 	c.Flags().StringVar(&f.out, "out", defaultOut, "`directory` for the shrunk finding")
-	c.Flags().IntVar(&f.runs, "runs", shrinkRuns, "the most runs to spend on shrinking")
+	c.Flags().IntVar(&f.runs, "runs", regression.HuntCommand.Shrink, "the most runs to spend on shrinking")
 	c.Flags().BoolVar(&f.analyse, "analyse", false, "also run analyse on the result")
 	c.Flags().StringVar(&f.test, "test", "", "also write a Go test with the plan inline to this `file`")
 	addTier(c)

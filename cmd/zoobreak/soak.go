@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
@@ -104,7 +105,7 @@ func addTo(c *cobra.Command, l hunt.Ledger, chosen []*scenarios.Scenario, codes 
 	at := commit()
 	for i, s := range chosen {
 		p := &printer{c: c, out: c.OutOrStdout(), dir: f.out, json: asJSON(c), status: newStatusLine(), verbose: true, started: time.Now()}
-		cfg := hunt.Config{Confirm: defaults.Confirmations, Shrink: shrinkRuns, Canary: defaults.CanaryRuns, Listen: hunt.Listener{Progress: p.progress, Finding: p.finding}}
+		cfg := hunt.Config{Confirm: defaults.Confirmations, Shrink: regression.HuntCommand.Shrink, Canary: defaults.CanaryRuns, Listen: hunt.Listener{Progress: p.progress, Finding: p.finding}}
 		first := l.Next(s.Name)
 		line, err := hunt.Soak(ctx, s, first, first+f.seeds-1, [2]*worker.Pool{one, two}, cfg)
 		if err == nil || line.Violations+line.Mismatches > 0 { // bad news is kept, however the soak has ended

@@ -84,12 +84,9 @@ func printBrief(w io.Writer, s hunt.Summary, subject string, keptGoing bool) {
 		printAimed(w, s, false)
 		fmt.Fprintln(w, s.VerdictCard(nil).Bound())
 	}
-	switch {
-	case s.Stopped == hunt.AtUndecided:
-		fmt.Fprintln(w, "The hunt stopped early, because its runs are undecided for one reason.")
-	case s.Stopped == hunt.AtFinding && keptGoing:
-		fmt.Fprintln(w, "The hunt stopped early, because a run stood still, and each such run costs seconds.")
-	case s.Stopped == hunt.AtFinding:
+	if why := regression.StoppedEarly(s, keptGoing); why != "" {
+		fmt.Fprintln(w, why)
+	} else if s.Stopped == hunt.AtFinding {
 		fmt.Fprintln(w, "--keep-going looks for more findings, and -v prints more.")
 	}
 	if s.Findings > 0 && !keptGoing || s.Runs > 0 && s.Unknown == s.Runs { // what it has not covered is then no news

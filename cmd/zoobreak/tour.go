@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
@@ -53,7 +54,7 @@ func foretaste(c *cobra.Command, lock []*scenarios.Scenario, dir string) {
 	printable.Fprintf(p.out, "previewing %s on the stock Go runtime: %s\n", lock[0].Name, lock[0].Summary)
 	hunt.Hunt(context.Background(), hunt.Config{
 		Scenarios: lock, From: 1, To: lessonSeeds, Wanted: "ME-effect",
-		Confirm: defaults.Confirmations, Shrink: shrinkRuns, Pool: pool, Listen: hunt.Listener{Finding: p.finding},
+		Confirm: defaults.Confirmations, Shrink: regression.HuntCommand.Shrink, Pool: pool, Listen: hunt.Listener{Finding: p.finding},
 	})
 	fmt.Fprintln(p.out)
 	if p.inFull {
@@ -74,7 +75,7 @@ func (p *printer) teach(ctx context.Context, pool *worker.Pool) (taught group, e
 		}
 		s, found, err := hunt.Hunt(ctx, hunt.Config{
 			Scenarios: []*scenarios.Scenario{m.Naive}, From: 1, To: lessonSeeds, Wanted: m.Rule,
-			Confirm: defaults.Confirmations, Shrink: shrinkRuns, Pool: pool, Listen: hunt.Listener{Finding: p.lesson(m)},
+			Confirm: defaults.Confirmations, Shrink: regression.HuntCommand.Shrink, Pool: pool, Listen: hunt.Listener{Finding: p.lesson(m)},
 		})
 		if err != nil {
 			return taught, err

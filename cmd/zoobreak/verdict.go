@@ -1,30 +1,30 @@
 package main
 
 import (
-	"slices"
+	"errors"
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 )
 
-// exitWith returns the error by which a command exits with the verdict on its results, or nil for a pass. The error has
-// a sentence only where the command's output does not make the reason plain.
-func exitWith(results ...verdict.Result) error {
-	v := verdict.Decide(results...)
-	if v.Status == verdict.Pass {
+// exitAs returns the error by which a command exits with a verdict, or nil for a pass.
+func exitAs(c regression.Conclusion) error {
+	if c.Status == verdict.Pass {
 		return nil
 	}
-	e := exit{code: v.Status.ExitCode()}
-	expects := slices.ContainsFunc(results, func(r verdict.Result) bool { return len(r.Expected) > 0 })
-	if v.Status == verdict.Invalid || expects || v.Has(verdict.StrictWarning) {
-		e.sentence = printable.Line(v.Explain(hasSeveralNames(results)))
-	}
-	return e
+	return exit{c.Status.ExitCode(), c.Why}
 }
 
-func hasSeveralNames(results []verdict.Result) bool {
-	return slices.ContainsFunc(results, func(r verdict.Result) bool { return r.Name != "" && r.Name != results[0].Name })
+// exitWith is exitAs for the results of a command that runs no test.
+func exitWith(results ...verdict.Result) error { return exitAs(regression.Conclude(results...)) }
+
+// exitOrInternal is internal for an error of the driver, which may come from a function of the command and have its code.
+func exitOrInternal(err error) error {
+	if errors.As(err, new(exit)) {
+		return err
+	}
+	return internal(err)
 }
 
 // exitWithRun is exitWith for one run.

@@ -36,7 +36,7 @@ func (r *Result) acceptances() (lines []string, unused []reports.Warning) {
 			lines = append(lines, fmt.Sprintf("Accepted: %s, violated only in saved plans%s", p, why))
 		case isWarning || isDefect || p == verdict.OfClass(p.Rule(), outcome.Limitation): // it may be rare, and is spelled correctly
 			lines = append(lines, fmt.Sprintf("Accepted: %s, not seen%s", p, why))
-		case a.Standing:
+		case a.Standing && r.ofFramework:
 			lines = append(lines, fmt.Sprintf("Not needed by this test: %s, which %s accepts. If no test needs it, remove it.", p, hunt.AcceptedFile))
 		default:
 			const text = "%q is accepted, and no finding matches it; correct or remove it, or it will hide a future failure"

@@ -54,7 +54,7 @@ func (r *Result) noteUntested(u *untestedRuns, o *outcome.Outcome) {
 	if u.left > 0 {
 		return
 	}
-	_, control, err := hunt.Baseline(r.Seeds.Config.Pool, r.Scenario, 1)
+	_, control, err := hunt.Baseline(r.Seeds.Config.Pool, r.Scenarios[0], 1)
 	switch {
 	case err != nil || control.History == nil: // the hunt's own runs report that
 	case r.testsNothing(control):

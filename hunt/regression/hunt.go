@@ -1,8 +1,10 @@
 package regression
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
@@ -17,6 +19,7 @@ type Seeds struct {
 	hunt.Summary
 	Config  hunt.Config
 	Verdict verdict.Verdict
+	Found   []hunt.Found // all findings, as the hunt has ordered them
 
 	inconclusive inconclusiveRuns
 	untested     untestedRuns
@@ -34,33 +37,37 @@ type Finding struct {
 
 func (t *Test) policy() verdict.GoTest { return verdict.GoTest{Checkers: t.Checkers, Expect: t.Expect} }
 
-func (r *Result) hunt(ctx context.Context, c hunt.Config) error {
-	s := &Seeds{Config: c, drafts: map[string]string{}}
-	r.Seeds, s.untested.left = s, min(controlAfter, c.Runs())
-	c.Accept, c.Wanted = r.Patterns(), string(r.Expect)
-	if r.Expect != "" {
-		c.Extra, c.PastLimitations, s.untested.left = 0, false, 0
+func (r *Result) runSeeds(ctx context.Context) error {
+	c, err := r.Config()
+	if err != nil {
+		return fmt.Errorf("%s: %w", cmp.Or(r.Settings.Origin("seeds").Spelling, "seeds"), err)
 	}
+	c.Accept, c.Wanted = r.Patterns(), string(r.Expect)
+	if err := r.Prepare(&c); err != nil {
+		return err
+	}
+	s := &Seeds{Config: c, drafts: map[string]string{}}
+	r.Seeds = s
+	if r.ofFramework {
+		return r.huntForFramework(ctx, c)
+	}
+	s.Summary, s.Found, err = r.Hunt(ctx, c)
+	s.Verdict = s.Summary.Verdict()
+	return err
+}
+
+// huntForFramework adds what a test of a framework needs: the control runs, and a saved plan for its finding.
+func (r *Result) huntForFramework(ctx context.Context, c hunt.Config) (err error) {
+	s := r.Seeds
 	c.CanaryForPass = true
-	c.ReportsOne = !r.KeepGoing && r.Expect == "" && len(r.Plans) == 0 // a saved plan may have shown the first
+	c.ReportsOne = !r.Settings.KeepGoing && r.Expect == "" && len(r.Plans) == 0 // a saved plan may have shown the first
 	hunting, stop := ctx, func() {}
 	if r.Existing {
 		hunting, stop = context.WithCancel(ctx)
 	}
 	defer stop()
-	c.Listen.Seen = func(f hunt.Found) {
-		if r.failsWithoutFaults(f, c.Pool) {
-			stop()
-		} else {
-			r.saveDraft(f)
-		}
-	}
-	c.Listen.Run = func(o *outcome.Outcome) {
-		s.inconclusive.count(o)
-		r.noteUntested(&s.untested, o)
-	}
-	summary, found, err := r.Hunt(hunting, c)
-	s.Summary = summary
+	r.watch(&c, stop)
+	s.Summary, s.Found, err = r.Hunt(hunting, c)
 	if r.FaultFree != nil {
 		return nil
 	}
@@ -73,7 +80,7 @@ func (r *Result) hunt(ctx context.Context, c hunt.Config) error {
 	}
 	if err == nil {
 		s.Verdict = r.policy().Decide(r.withSavedPlans(s.Results()))
-		r.keepFindings(ctx, found)
+		r.keepFindings(ctx, slices.Clone(s.Found))
 	}
 	if err == nil || errors.As(err, new(*history.SetupError)) { // after any other error the drafts are all that is left
 		for _, draft := range s.drafts {
@@ -82,6 +89,33 @@ func (r *Result) hunt(ctx context.Context, c hunt.Config) error {
 	}
 	return err
 }
+
+// watch follows the runs and findings of a hunt. It calls stop if the test fails without any fault.
+func (r *Result) watch(c *hunt.Config, stop func()) {
+	s := r.Seeds
+	if r.Expect == "" {
+		s.untested.left = min(controlAfter, c.Runs())
+	}
+	c.Listen.Run = func(o *outcome.Outcome) {
+		s.inconclusive.count(o)
+		r.noteUntested(&s.untested, o)
+	}
+	var announced *outcome.Outcome // the other findings of a run are mostly symptoms of its first
+	c.Listen.Seen = func(f hunt.Found) {
+		if r.failsWithoutFaults(f, s.Config.Pool) {
+			stop()
+			return
+		}
+		r.saveDraft(f)
+		if r.IsNews(f) && f.Outcome != announced {
+			announced = f.Outcome
+			r.Failing(f)
+		}
+	}
+}
+
+// IsNews reports whether neither the test nor its scenario file expects a finding of the seeds.
+func (t *Test) IsNews(f hunt.Found) bool { return t.Fails(f.Finding) && !t.tolerates(f) }
 
 // withSavedPlans adds the expected violations that a saved plan has shown, so that no seed needs to show them again.
 func (r *Result) withSavedPlans(results []verdict.Result) []verdict.Result {
@@ -99,7 +133,7 @@ func (r *Result) withSavedPlans(results []verdict.Result) []verdict.Result {
 
 // saveDraft comes before a finding is announced, so that a test which is ended at that moment has not lost it.
 func (r *Result) saveDraft(f hunt.Found) {
-	if f.Plan == nil || r.Expects(f.Finding) || r.tolerates(f) || r.planShows(f) || r.Seeds.drafts[f.Finding.Signature] != "" {
+	if f.Plan == nil || !r.IsNews(f) || r.planShows(f) || r.Seeds.drafts[f.Finding.Signature] != "" {
 		return
 	}
 	if file, isNew, err := r.write(r.WithOriginal(f), f); err == nil && isNew { // keeping the shrunk plan reports an error
@@ -108,7 +142,7 @@ func (r *Result) saveDraft(f hunt.Found) {
 }
 
 func (t *Test) tolerates(f hunt.Found) bool {
-	return slices.Contains(t.Tolerated, f.Finding.Rule) && !t.Expects(f.Finding)
+	return slices.Contains(t.Expected[f.Scenario.Name], f.Finding.Rule) && !t.Expects(f.Finding)
 }
 
 func (r *Result) planShows(f hunt.Found) bool {
@@ -124,7 +158,7 @@ func (r *Result) keepFindings(ctx context.Context, found []hunt.Found) {
 	for i, f := range withCrashesTogether(found) {
 		x, signature := Finding{Found: f}, f.Finding.Signature
 		switch {
-		case i > 0 && !r.KeepGoing || r.planShows(f):
+		case i > 0 && !r.Settings.KeepGoing || r.planShows(f):
 			r.Others = append(r.Others, f)
 			continue
 		case f.Unconfirmed(): // as a regression test it would pass, and so claim that the bug is fixed

@@ -53,7 +53,7 @@ func (t *Test) WithOriginal(f hunt.Found) *hunt.Repro {
 
 // write makes the folder too. Real processes must not see that appear during a hunt, so for them it gets a mark.
 func (t *Test) write(r *hunt.Repro, f hunt.Found) (file string, isNew bool, err error) {
-	file = t.PlanFile(f, r)
+	file = filepath.Join(t.Folders[0], t.PlanName(f, r))
 	if len(f.Scenario.Commands()) > 0 {
 		err = ownfiles.MakeDir(filepath.Dir(file), ownfiles.Shared)
 	} else {

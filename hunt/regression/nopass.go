@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -50,9 +51,9 @@ func (v inconclusiveRuns) remedies(a Advice) (text string) {
 	return text
 }
 
-// WhyNoPass words the reason of the seeds' verdict that explains the most. NoTime says why they were cut short, if they were.
-func (r *Result) WhyNoPass(noTime string) string {
-	s, v := r.Seeds, r.Seeds.Verdict
+// whyNoPass words the reason of the seeds' verdict that explains the most.
+func (r *Result) whyNoPass() string {
+	s, v, noTime := r.Seeds, r.Seeds.Verdict, r.CutShort
 	gaps := r.policy().Gaps(s.Results())
 	untested := slices.ContainsFunc(gaps, func(g verdict.Gap) bool { return g.Kind == verdict.NoRuns || g.Kind == verdict.NoConclusiveRun })
 	switch {
@@ -128,4 +129,15 @@ func proveNothing(runs int) string {
 		return "1 run proves nothing"
 	}
 	return fmt.Sprintf("%d runs prove nothing", runs)
+}
+
+// StoppedEarly says why a hunt has ended before its last seed, unless it was meant to stop at its first finding.
+func StoppedEarly(s hunt.Summary, keptGoing bool) string {
+	switch {
+	case s.Stopped == hunt.AtUndecided:
+		return "The hunt stopped early, because its runs are undecided for one reason."
+	case s.Stopped == hunt.AtFinding && keptGoing:
+		return "The hunt stopped early, because a run stood still, and each such run costs seconds."
+	}
+	return ""
 }

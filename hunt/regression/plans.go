@@ -52,7 +52,7 @@ func (t *Test) Examine(ctx context.Context, file string, r *hunt.Repro, when nei
 	}
 	s, o := p.Found.Scenario, t.neighborOptions(p.Found, filepath.Base(file)+" passes", when)
 	o.Exact.History = o.Exact.History || p.Repro.Inputs != nil
-	o.Exact.BeforeHunt = o.Exact.BeforeHunt && s.Clients == t.Scenario.Clients // otherwise the plan has a worker of its own
+	o.Exact.BeforeHunt = o.Exact.BeforeHunt && s.Clients == t.Scenarios[0].Clients // otherwise the plan has a worker of its own
 	c, err := p.Repro.Check(ctx, p.Pool, o)
 	if err != nil {
 		p.Err, p.Says = err, file+": "+err.Error()
@@ -91,7 +91,7 @@ func (t *Test) weighFindings(p *Plan) {
 // neighborOptions returns the options for one plan. Its lines of progress begin with why.
 func (t *Test) neighborOptions(f hunt.Found, why string, when neighbors.When) neighbors.Options {
 	o := t.Neighbors
-	o.Scenario, o.When, o.Accepted = f.Scenario, min(o.When, when), slices.Concat(t.Patterns(), t.Tolerated)
+	o.Scenario, o.When, o.Accepted = f.Scenario, min(o.When, when), t.Ignored()
 	o.Budget = f.Budget
 	if o.Progress == nil {
 		o.Progress = func(p neighbors.Progress) { t.Progress(why + "; " + p.String()) }
@@ -104,35 +104,43 @@ func (t *Test) neighborOptions(f hunt.Found, why string, when neighbors.When) ne
 const tries = 8
 
 // runPlans reports whether a plan has ended the test.
-func (r *Result) runPlans(ctx context.Context, files []string, seedsFollow bool) (decided bool) {
+func (r *Result) runPlans(ctx context.Context, files []string, seedsFollow bool) (decided bool, err error) {
 	when, rounds := neighbors.Always, 1
 	if r.Expect != "" && seedsFollow {
 		when = neighbors.IfDrifted
 	}
-	if r.Expect != "" && !r.Scenario.Exact() {
+	if r.Expect != "" && !r.Scenarios[0].Exact() {
 		rounds = tries
 	}
+	r.Neighbors.Exact.BeforeHunt = seedsFollow && !r.inGo // a Go test runs each plan in a new worker
 	for i, file := range slices.Repeat(files, rounds) {
 		r.Progress(fmt.Sprintf("saved plan %d of %d", i%len(files)+1, len(files)))
+		r.BeforePlan(file)
 		p := Plan{Kept: hunt.Kept{File: file, State: hunt.Unreadable}, Err: ctx.Err()}
 		if p.Err == nil {
 			p = r.Examine(ctx, file, nil, when)
 		}
 		if p.Decides && r.failsWithoutFaults(p.Found, p.Pool) {
-			return true
+			return true, nil
 		}
 		if p.Decides {
 			p.Found.FindCause(p.Pool)
 		}
-		decided = p.State == hunt.Unreadable || p.Decides && (r.Expect != "" || !r.KeepGoing)
+		decided = r.endsAt(p)
 		if decided || i < len(files) {
 			r.Plans, r.Warnings = append(r.Plans, p), append(r.Warnings, p.Warnings...)
+			err = r.AfterPlan(p)
 		}
-		if decided {
+		if decided || err != nil {
 			break
 		}
 	}
-	return decided
+	return decided, err
+}
+
+// endsAt reports whether nothing runs after a plan.
+func (t *Test) endsAt(p Plan) bool {
+	return !t.onlyPlans() && (p.State == hunt.Unreadable || p.Decides && (t.Expect != "" || !t.Settings.KeepGoing))
 }
 
 // Strays returns a warning for each plan in a folder that no test runs, because of its file's name.

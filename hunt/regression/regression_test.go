@@ -12,7 +12,9 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/library"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
 func TestAVacuousRunGetsOnlyItsOwnRemedy(t *testing.T) {
@@ -33,19 +35,18 @@ func keptAfter(t *testing.T, reproduced int, huntErr error) (seeds []string) {
 		}
 		return seeds
 	}
-	test := Test{
-		Scenario: s, Repro: func(f hunt.Found) *hunt.Repro { return f.Repro("") },
-		PlanFile: func(_ hunt.Found, r *hunt.Repro) string { return filepath.Join(dir, r.FileName()) },
-		Hunt: func(_ context.Context, c hunt.Config) (hunt.Summary, []hunt.Found, error) {
-			o := &outcome.Outcome{Verdict: outcome.Fail}
-			f := hunt.Seen(s, s.Draw(1), o, outcome.Finding{Rule: "r", Signature: "r: s"})
-			c.Listen.Seen(f)
-			require.Equal(t, []string{"1"}, list(), "it is saved at once")
-			f.Plan, f.Reproduced, f.Of = s.Draw(2), reproduced, 1
-			return hunt.SummaryOf(s, o, nil), []hunt.Found{f}, huntErr
-		},
+	test := New(Framework, settings.Resolved{}, []*scenarios.Scenario{s})
+	test.Folders, test.PlansIn, test.Unmeasured = []string{dir}, hunt.PlansIn, true
+	test.Prepare = func(*hunt.Config) error { return nil }
+	test.Hunt = func(_ context.Context, c hunt.Config) (hunt.Summary, []hunt.Found, error) {
+		o := &outcome.Outcome{Verdict: outcome.Fail}
+		f := hunt.Seen(s, s.Draw(1), o, outcome.Finding{Rule: "r", Signature: "r: s"})
+		c.Listen.Seen(f)
+		require.Equal(t, []string{"1"}, list(), "it is saved at once")
+		f.Plan, f.Reproduced, f.Of = s.Draw(2), reproduced, 1
+		return hunt.SummaryOf(s, o, nil), []hunt.Found{f}, huntErr
 	}
-	_, err := test.Run(t.Context(), nil, func() (hunt.Config, error) { return hunt.Config{}, nil })
+	_, err := test.Run(t.Context())
 	require.Equal(t, huntErr, err)
 	return list()
 }

@@ -2,46 +2,87 @@ package regression
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// Test is what a user has asked for, and what differs between frameworks.
+// Test is what a user has asked for, and how a front end runs it. New fills in what follows from the settings, and the front end
+// adds the rest before Run.
 type Test struct {
-	Scenario  *scenarios.Scenario
-	Accepted  []Acceptance
-	Expect    verdict.Pattern
-	Tolerated []string     // the rules that a scenario file expects
-	Checkers  []string     // the names of the user's own
-	Kinds     []fault.Kind // that the user has added
-	KeepGoing bool
-	Advice    Advice
-	FaultsOff bool // for this time only, so its acceptances are not needed
-	Existing  bool // it was not written for zoobreak, and has no ensemble
-	Verbose   bool // results have all their details, and notes are shown
+	Front
+	Settings  settings.Resolved
+	Scenarios []*scenarios.Scenario // a test with saved plans has one
+	Folders   []string              // of saved plans; a new one is kept in the first
+	Only      string                // a plan that runs in place of the folders and the seeds
 
-	// Open returns the scenario and the workers for a saved plan, or why the test cannot run it.
-	Open func(*hunt.Repro) (*scenarios.Scenario, *worker.Pool, error)
+	Accepted []Acceptance
+	Expired  []hunt.Acceptance // that AcceptStanding has left out
+	Expect   verdict.Pattern
+	Expected map[string][]string // by scenario: the rules that its file expects to be violated
+	Checkers []string            // the names of the user's own
+	Kinds    []fault.Kind        // that the user has added
+	Advice   Advice
+
+	FaultsOff       bool   // for this time only, so its acceptances are not needed
+	Existing        bool   // it was not written for zoobreak, and has no ensemble
+	RunsAtLeastOnce bool   // it gets one seed if it has neither plans nor seeds
+	Verbose         bool   // results have all their details, and notes are shown
+	CutShort        string // why the front end has ended the seeds early, if it has
+
 	// Neighbors is completed for each plan. Its When is an upper limit.
 	Neighbors     neighbors.Options
 	ExactUnsigned bool // a plan that does not say what it showed gets no neighbors
 	Unmeasured    bool // the user wants a finding at once, so the neighbors of its plan are not measured
 
+	// PlansIn returns the files of a folder that belong to the test.
+	PlansIn func(folder string) ([]string, error)
+	// Open returns the scenario and the workers for a saved plan, or why the test cannot run it.
+	Open     func(*hunt.Repro) (*scenarios.Scenario, *worker.Pool, error)
 	Repro    func(hunt.Found) *hunt.Repro
-	PlanFile func(hunt.Found, *hunt.Repro) string // where to keep it
-	Hunt     func(context.Context, hunt.Config) (hunt.Summary, []hunt.Found, error)
-	Progress func(string)
+	PlanName func(hunt.Found, *hunt.Repro) string // of the file that keeps it
+	// Prepare gives the hunt its workers, and adds what only this front end has flags for.
+	Prepare func(*hunt.Config) error
+	// Hunt is hunt.Hunt, or a function around it.
+	Hunt func(context.Context, hunt.Config) (hunt.Summary, []hunt.Found, error)
+
+	Progress   func(string)
+	BeforePlan func(file string)
+	AfterPlan  func(Plan) error // the plan's workers are still there; an error ends the test
+	Failing    func(hunt.Found) // gets the first finding of each run that fails the test, before it is shrunk
 
 	silencing []string // the accepted patterns that Shown has needed
+}
+
+// New returns the test that the settings ask for. Own has the acceptances that its source gives with a reason.
+func New(front Front, x settings.Resolved, hunted []*scenarios.Scenario, own ...Acceptance) *Test {
+	t := &Test{
+		Front: front, Settings: x, Scenarios: hunted, Accepted: slices.Clone(own), Verbose: x.Verbose,
+		Neighbors: neighbors.Options{When: neighbors.Always, Effort: front.neighbors},
+		Repro:     func(f hunt.Found) *hunt.Repro { return f.Repro("") },
+		PlanName:  func(_ hunt.Found, r *hunt.Repro) string { return r.FileName() },
+		Hunt:      hunt.Hunt,
+		Progress:  func(string) {}, BeforePlan: func(string) {}, AfterPlan: func(Plan) error { return nil }, Failing: func(hunt.Found) {},
+	}
+	for _, pattern := range x.Accept {
+		t.Accepted = append(t.Accepted, Acceptance{Rule: pattern})
+	}
+	if x.NoNeighbors {
+		t.Neighbors.When = neighbors.Never
+	}
+	if front.ofFramework {
+		t.Expect, t.Unmeasured = verdict.Pattern(x.Expect), t.ShrinkRuns() == 0
+	}
+	return t
 }
 
 // Acceptance is a pattern of findings that fail nothing.
@@ -64,6 +105,7 @@ type Advice struct {
 // Result is all that a test has come to.
 type Result struct {
 	*Test
+	Conclusion
 	Plans    []Plan            // the saved ones that ran
 	Seeds    *Seeds            // nil if none ran
 	Findings []Finding         // of the seeds, to report in full
@@ -75,30 +117,14 @@ type Result struct {
 	controlled bool // the runs that decide FaultFree were made
 }
 
-// Run runs the saved plans, and unless one decides the test, the hunt that config returns. Config may be nil. The result
-// is valid beside an error too.
-func (t *Test) Run(ctx context.Context, plans []string, config func() (hunt.Config, error)) (*Result, error) {
-	r := &Result{Test: t}
-	if decided := r.runPlans(ctx, plans, config != nil); decided || config == nil {
-		return r, nil
-	}
-	c, err := config()
-	if err != nil {
-		return r, err
-	}
-	return r, r.hunt(ctx, c)
-}
-
-// AcceptStanding adds the acceptances of a file, and returns a warning for each that has expired.
-func (t *Test) AcceptStanding(file string) (notes []reports.Warning, err error) {
-	standing, expired, err := hunt.ReadAcceptances(file, time.Now())
+// AcceptStanding adds the acceptances of a file.
+func (t *Test) AcceptStanding(file string) (err error) {
+	var standing []hunt.Acceptance
+	standing, t.Expired, err = hunt.ReadAcceptances(file, time.Now())
 	for _, a := range standing {
 		t.Accepted = append(t.Accepted, Acceptance{a.Rule, a.Reason, true})
 	}
-	for _, a := range expired {
-		notes = append(notes, Warning(warnings.AcceptanceExpired, a.Rule, "%s: the acceptance of %s has expired, on %s", hunt.Acceptances, a.Rule, a.Until))
-	}
-	return notes, err
+	return err
 }
 
 // Patterns returns those of the acceptances.
@@ -114,3 +140,12 @@ func (t *Test) Patterns() (all []string) {
 
 // Expects reports whether a finding is the one that the test expects.
 func (t *Test) Expects(f outcome.Finding) bool { return t.Expect != "" && t.Expect.Selects(f) }
+
+// Ignored returns the patterns of the findings that fail no saved plan: the accepted ones, and what a scenario file expects.
+func (t *Test) Ignored() []string {
+	all := t.Patterns()
+	for _, s := range t.Scenarios {
+		all = append(all, t.Expected[s.Name]...)
+	}
+	return all
+}

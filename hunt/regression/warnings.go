@@ -36,6 +36,22 @@ func (t *Test) Shown(all ...reports.Warning) []reports.Warning {
 	return slices.Concat(byGroup[warnings.MayBeBug], byGroup[warnings.Weakens], byGroup[warnings.Note])
 }
 
+// ExpiryWarnings has one for each acceptance that has expired.
+func (t *Test) ExpiryWarnings() (notes []reports.Warning) {
+	for _, a := range t.Expired {
+		notes = append(notes, Warning(warnings.AcceptanceExpired, a.Rule, "%s: the acceptance of %s has expired, on %s", hunt.Acceptances, a.Rule, a.Until))
+	}
+	return notes
+}
+
+// FailsOn says why a warning that is shown fails the test, or returns "". Those of runs are part of the seeds' verdict.
+func (t *Test) FailsOn(w reports.Warning) string {
+	if !warnings.FailsOutsideRuns(w.Warning, t.Settings.Strict) {
+		return ""
+	}
+	return warnings.WhyItFails(w.Kind)
+}
+
 // WarningLines returns a warning as every front end prints it, after the word "warning".
 func WarningLines(w reports.Warning, verbose bool) []string {
 	if !verbose {
