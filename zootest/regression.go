@@ -50,7 +50,6 @@ func (h *goTest) completeTest() {
 	t := regression.New(front(), h.settings, []*scenarios.Scenario{h.scenario}, h.accepted...)
 	t.Checkers, t.Kinds, t.Advice, t.FaultsOff = h.judges, h.kinds, h.advice(), h.faultsOffByFlag
 	t.Folders, t.Repro = []string{inPackage(kept)}, repro
-	t.PlansIn = func(string) ([]string, error) { return h.runnable(), nil }
 	t.PlanName = func(f hunt.Found, _ *hunt.Repro) string { return findingName(h.t.Name(), f) + ".json" }
 	t.Open = func(*hunt.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.scenario, h.pool, nil }
 	t.Prepare, t.Hunt, t.Failing, t.Progress = h.addWorkers, h.huntWith, h.announceFailure, h.announceRarely
@@ -91,6 +90,10 @@ func (h *goTest) addWorkers(c *hunt.Config) error {
 // runTest runs the saved plans and the seeds, and fails the test unless they pass.
 func (h *goTest) runTest(ctx context.Context) {
 	h.t.Helper()
+	if h.test.RunsFolders() {
+		plans := h.runnable() // here, so that its messages have the line of the user's test
+		h.test.PlansIn = func(string) ([]string, error) { return plans, nil }
+	}
 	h.takeSeedFlag()
 	r, err := h.test.Run(ctx)
 	h.next = h.otherWay(r, err)

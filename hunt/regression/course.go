@@ -41,7 +41,7 @@ func (t *Test) SavedPlans() (all []string, _ error) {
 	if t.Only != "" {
 		return []string{t.Only}, nil
 	}
-	if t.FaultsOff && !(t.inGo && t.Expect != "") { // saved plans have faults
+	if !t.RunsFolders() {
 		return nil, nil
 	}
 	for _, folder := range t.Folders {
@@ -53,6 +53,9 @@ func (t *Test) SavedPlans() (all []string, _ error) {
 	}
 	return all, nil
 }
+
+// RunsFolders reports whether the plans in the folders run. They have faults, so a test without faults leaves them out.
+func (t *Test) RunsFolders() bool { return !t.FaultsOff || t.inGo && t.Expect != "" }
 
 func (t *Test) wantsSeeds(plans int) bool {
 	if t.onlyPlans() || t.Only != "" {
