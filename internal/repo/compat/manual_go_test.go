@@ -39,8 +39,11 @@ func (a api) Import(path string) (*types.Package, error) {
 	return a[path], nil
 }
 
+var lastTwoWords = regexp.MustCompile(`\w+\.\w+$`)
+
 // breaksInGo lists new type errors of the manual's programs, and the names that it shows whose declarations have changed.
-func (m manual) breaksInGo(before, now api) (all []string) {
+// It leaves out a name that the changelog has with its package or type.
+func (m manual) breaksInGo(before, now api, changelog string) (all []string) {
 	for _, program := range m.programs {
 		if known := before.errorsOf(program); len(now.errorsOf(program)) > len(known) { // some blocks call the reader's own code
 			all = append(all, now.errorsOf(program)...)
@@ -48,7 +51,7 @@ func (m manual) breaksInGo(before, now api) (all []string) {
 	}
 	was, is := m.shownOf(before), m.shownOf(now)
 	for _, name := range slices.Sorted(maps.Keys(was)) {
-		if is[name] != was[name] {
+		if is[name] != was[name] && !strings.Contains(changelog, "`"+lastTwoWords.FindString(name)+"`") {
 			all = append(all, fmt.Sprintf("%s was %s, and is %s", name, was[name], is[name]))
 		}
 	}
@@ -79,6 +82,9 @@ func (m manual) shownOf(a api) map[string]string {
 			continue
 		}
 		imported := strings.Contains(m.code, `"`+path+`"`)
+		if !imported && strings.Contains(m.code, "/"+p.Name()+`"`) { // the manual means another package of that name
+			continue
+		}
 		for _, name := range p.Scope().Names() {
 			if object := p.Scope().Lookup(name); object.Exported() && (qualified[p.Name()+"."+name] || imported && m.words[name]) {
 				m.describe(shown, path+"."+name, object)

@@ -45,6 +45,7 @@ func TestBreaksOfAManualAreReported(t *testing.T) {
 	assert.Contains(t, breaks(flag+hunt+"type World struct{ Seeds string }", ""), "cannot use 1")
 	assert.Contains(t, breaks(hunt+world+"// quick", ""), "quick is gone")
 	assert.Empty(t, breaks(hunt+world, "Remove `--quick`."))
+	assert.Empty(t, breaks(flag+world+"func Hunt(string) {}", "Give `zoobreak.Hunt` a name."))
 }
 
 // manual has the code that a tree's user docs show, in blocks and within the text.
@@ -89,7 +90,7 @@ func (m manual) breaks(t *testing.T, released, current string) (all []string) {
 			all = append(all, word+" is gone")
 		}
 	}
-	return append(all, m.breaksInGo(loadAPI(t, released), loadAPI(t, current))...)
+	return append(all, m.breaksInGo(loadAPI(t, released), loadAPI(t, current), string(changelog))...)
 }
 
 // wordsOfProduct has every word of the product's source, apart from comments in Go. Each flag, setting, rule, JSON field and
