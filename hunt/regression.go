@@ -14,7 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
-	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
@@ -23,7 +22,7 @@ import (
 type regression struct {
 	neighbors.Options
 	plan   *scenarios.Plan
-	record *reports.Record   // nil if the plan does not say what it showed
+	record *Saved            // nil if the plan does not say what it showed
 	stored *neighbors.Stored // may be nil
 	edited bool              // since it was saved
 	strict bool
@@ -56,7 +55,7 @@ func (r *Repro) regression(ctx context.Context, pool *worker.Pool, o neighbors.O
 	return newRegression(r.Plan, r.record(), r.Neighbors, o).on(runnerOf(ctx, pool), exact)
 }
 
-func newRegression(p *scenarios.Plan, record *reports.Record, stored *neighbors.Stored, o neighbors.Options) *regression {
+func newRegression(p *scenarios.Plan, record *Saved, stored *neighbors.Stored, o neighbors.Options) *regression {
 	asSaved := *p
 	if stored.Unshrunk() != nil { // renaming its test is no edit
 		asSaved.Scenario = stored.Original.Scenario

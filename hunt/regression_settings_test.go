@@ -11,10 +11,10 @@ import (
 )
 
 func TestAFindingThatIsOnlyAcceptedIsNotFixed(t *testing.T) {
-	saved := &reports.Record{Finding: outcome.Finding{Rule: "process-crash", Class: outcome.Bug, Signature: "process-crash: in f"}}
+	saved := &Saved{Record: reports.Record{Finding: outcome.Finding{Rule: "process-crash", Class: outcome.Bug, Signature: "process-crash: in f"}}}
 	moved := outcome.Finding{Rule: "process-crash", Class: outcome.Bug, Signature: "process-crash: in g"}
 	for _, c := range []struct {
-		record   *reports.Record
+		record   *Saved
 		accepted string
 		want     State
 	}{{saved, moved.Rule, Expected}, {nil, moved.Rule, Expected}, {saved, moved.Signature, ""}} {
@@ -27,7 +27,7 @@ func TestAFindingThatIsOnlyAcceptedIsNotFixed(t *testing.T) {
 }
 
 func TestAnUnchangedRunThatOnlyWarnsIsNotFixed(t *testing.T) {
-	g := &regression{record: &reports.Record{Digest: "same", Finding: outcome.Finding{Rule: "process-crash"}}}
+	g := &regression{record: &Saved{Record: reports.Record{Digest: "same", Finding: outcome.Finding{Rule: "process-crash"}}}}
 	for _, digest := range []string{"same", "other"} {
 		run := &outcome.Outcome{Verdict: outcome.Pass, Digest: digest, Warnings: []history.Warning{{Rule: "process-crash"}}}
 		require.Equal(t, digest == "same", g.hasOtherSettings(&checked{Exact: run}))

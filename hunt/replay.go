@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
-	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -49,7 +48,7 @@ func (g *regression) allowForOtherBuild(x Replayed) (Replayed, error) {
 
 // otherOrigin says how the build that saved the finding differs from the one that made a replay. It is empty if they
 // do not differ, or if that had no effect.
-func otherOrigin(r *reports.Record, replay *outcome.Outcome) string {
+func otherOrigin(r *Saved, replay *outcome.Outcome) string {
 	guests := replay.Tier != "exact"
 	if r.Digest == "" && !guests || r.Digest != "" && r.Digest == replay.Digest {
 		return ""
@@ -82,7 +81,7 @@ func runtimeName(tier string) string {
 // judged by its signature, and if the plan does not show that, its timing variants are tried.
 //
 // A plan of real processes whose faults no longer do what they did is never a pass.
-func Replay(ctx context.Context, pool *worker.Pool, p *scenarios.Plan, record *reports.Record, keep trial.Evidence) (Replayed, error) {
+func Replay(ctx context.Context, pool *worker.Pool, p *scenarios.Plan, record *Saved, keep trial.Evidence) (Replayed, error) {
 	g := newRegression(p, record, nil, neighbors.Options{When: neighbors.IfDrifted, Effort: neighbors.OfShortTest})
 	c, err := g.on(runnerOf(ctx, pool), trial.Trial{Fresh: true, Keep: keep}).check()
 	return c.Replayed, err

@@ -40,7 +40,7 @@ type Repro struct {
 	Engine    int           `json:"engine,omitempty"`  // scenarios.Engine; absent means 1
 	Go        string        `json:"go,omitempty"`
 	Zoobreak  string        `json:"zoobreak,omitempty"`
-	Inputs    *inputs.Sums  `json:"inputs,omitempty"` // those of reports.Record, packed
+	Inputs    *inputs.Sums  `json:"inputs,omitempty"` // those of Saved, packed
 
 	// Settings are those of reports.Record.
 	Settings map[string]string `json:"settings,omitzero"`
@@ -49,7 +49,7 @@ type Repro struct {
 	// Neighbors helps to find the failure again after the code has changed. Only a plan that was kept has it.
 	Neighbors *neighbors.Stored `json:"neighbors,omitempty"`
 
-	beside *reports.Record // what the directory of a finding says of its plan, if that is where the plan is
+	beside *Saved // what the directory of a finding says of its plan, if that is where the plan is
 }
 
 // Repro returns what is kept of the finding for a test of a package.
@@ -99,7 +99,7 @@ func LoadRepro(path string) (*Repro, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	var record reports.Record
+	var record Saved
 	if filepath.Base(path) == PlanFile && readJSON(filepath.Join(filepath.Dir(path), FindingFile), &record) == nil {
 		if r.beside = &record; record.Package != "" {
 			r.Package, r.Tags, r.Tier = record.Package, record.Tags, record.Tier
@@ -207,13 +207,14 @@ func Refused(path string, err error) error {
 }
 
 // record is what a plan says of its finding, if it says anything.
-func (r *Repro) record() *reports.Record {
+func (r *Repro) record() *Saved {
 	if r.Signature == "" {
 		return r.beside
 	}
-	return &reports.Record{
+	record := reports.Record{
 		Version: 1, Scenario: r.Plan.Scenario, Finding: outcome.Finding{Rule: r.Rule, Class: r.Class, Signature: r.Signature},
 		Digest: r.Digest, PlanSum: r.PlanSum, Exact: r.Digest != "" && r.Tier == "exact", Tier: r.Tier, Engine: r.Engine, Go: r.Go, Zoobreak: r.Zoobreak,
-		Inputs: r.Inputs, Settings: r.Settings, Fired: r.Fired, Reached: r.Reached,
+		Settings: r.Settings,
 	}
+	return &Saved{Record: record, Inputs: r.Inputs, Fired: r.Fired, Reached: r.Reached}
 }

@@ -19,17 +19,29 @@ import (
 	"github.com/zoobreak/zoobreak/net/pcapng"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/host/inputs"
 )
 
 // The files of a finding.
 const (
 	PlanFile     = "plan.json"     // the shrunk plan: what replay needs
 	OriginalFile = "original.json" // as drawn
-	FindingFile  = "finding.json"  // reports.Record
+	FindingFile  = "finding.json"  // Saved
 	OutcomeFile  = "outcome.json"  // what the shrunk plan's run came to
 	HistoryFile  = "history.jsonl" // what was seen in it, as history.Log.WriteLines writes it
 	TraceFile    = "trace.jsonl"   // every event of that run, each a TraceEvent
 )
+
+// Saved is the content of finding.json: the record, and what only a replay needs.
+type Saved struct {
+	reports.Record
+	// Inputs identifies the processor, and the real files that real processes read.
+	Inputs *inputs.Sums `json:"inputs,omitempty"`
+
+	// These come from the saved run, so that a replay can detect drift.
+	Fired   []string `json:"-"` // the faults that fired
+	Reached bool     `json:"-"` // the run reached the precondition of the rule
+}
 
 // Record returns the finding as it is stored and reported.
 func (f *Found) Record() reports.Record {
@@ -91,8 +103,7 @@ func (f *Found) SaveAs(out, name string) error {
 	if err := f.dropAnalysis(dir); err != nil {
 		return err
 	}
-	record := f.Record()
-	record.Inputs = inputsOf(f.Outcome)
+	record := Saved{Record: f.Record(), Inputs: inputsOf(f.Outcome)}
 	for _, file := range []struct {
 		name string
 		data []byte
@@ -153,7 +164,7 @@ func Encode(v any) []byte {
 func MakeOut(out string) error { return ownfiles.MakeDir(out, ownfiles.Output) }
 
 // LoadPlan reads a plan as LoadRepro does, and with it what is known of its finding; record is nil if nothing is.
-func LoadPlan(path string) (p *scenarios.Plan, record *reports.Record, err error) {
+func LoadPlan(path string) (p *scenarios.Plan, record *Saved, err error) {
 	r, err := LoadRepro(path)
 	if err != nil {
 		return nil, nil, err
@@ -163,7 +174,7 @@ func LoadPlan(path string) (p *scenarios.Plan, record *reports.Record, err error
 	if _, err := os.Stat(file); err != nil || IsLine(path) || filepath.Base(path) != PlanFile {
 		return r.Plan, r.record(), nil
 	}
-	record = &reports.Record{}
+	record = &Saved{}
 	if err := readJSON(file, record); err != nil {
 		return nil, nil, err
 	}

@@ -101,7 +101,7 @@ func TestLoadPlanFindsTheRecordBesideThePlan(t *testing.T) {
 		p, record, err := hunt.LoadPlan(path)
 		require.NoError(t, err)
 		require.Equal(t, f.Plan, p)
-		want := f.Record()
+		want := hunt.Saved{Record: f.Record()}
 		require.Equal(t, &want, record)
 	}
 	p, record, err := hunt.LoadPlan(filepath.Join(dir, "original.json"))

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"github.com/zoobreak/zoobreak/reports"
 )
 
 // A plan whose checksum differs counts as edited, and gets no timing variants. So a new field of Plan must
@@ -34,7 +33,7 @@ func TestAStoredRecordIsWrittenAgainByteForByte(t *testing.T) {
 	for _, file := range files {
 		stored, err := os.ReadFile(file)
 		require.NoError(t, err)
-		var r reports.Record
+		var r Saved
 		require.NoError(t, readJSON(file, &r))
 		require.Equal(t, string(stored), string(Encode(r)), file)
 	}

@@ -32,7 +32,7 @@ type historyLine struct {
 // The published schemas are those of the types that are written. Tests of cmd/zoobreak hold real files to them.
 func TestFormatsHaveSchemas(t *testing.T) {
 	for file, value := range map[string]any{
-		hunt.FindingFile: reports.Record{}, hunt.PlanFile: scenarios.Plan{}, hunt.OutcomeFile: outcome.Outcome{},
+		hunt.FindingFile: hunt.Saved{}, hunt.PlanFile: scenarios.Plan{}, hunt.OutcomeFile: outcome.Outcome{},
 		hunt.HistoryFile: historyLine{}, hunt.TraceFile: hunt.TraceEvent{}, hunt.AnalysisFile: reports.Analysis{},
 		reports.CampaignFile: reports.Campaign{}, reports.ProgressFile: reports.Progress{},
 	} {

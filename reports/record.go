@@ -2,7 +2,6 @@ package reports
 
 import (
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/sim/host/inputs"
 )
 
 // Record is a finding after triage: what the checker found, how far its plan shrank, and how reliably it replays. A hunt
@@ -41,12 +40,6 @@ type Record struct {
 	// OnlyWithFaults has the positions in the history of the lines of output that the plan does not print without its faults.
 	// It is nil if that was not compared.
 	OnlyWithFaults []uint64 `json:"only_with_faults,omitzero"`
-	// Inputs identifies the processor, and the real files that real processes read. Only a saved record has it.
-	Inputs *inputs.Sums `json:"inputs,omitempty"`
-
-	// Fired and Reached come from the saved run of a plan that was loaded, so that a replay can detect drift.
-	Fired   []string `json:"-"` // the faults that fired
-	Reached bool     `json:"-"` // the run reached the precondition of the rule
 }
 
 // Replays counts the replays of a finding's plan. Every form of a finding embeds it.

@@ -18,7 +18,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
-	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
@@ -310,7 +309,7 @@ func withoutSecrets(arguments []string, m *secret.Mask) []string {
 }
 
 // needsProgram says that a saved plan cannot be run without its programs, if that is so.
-func needsProgram(plan string, p *scenarios.Plan, r *reports.Record) error {
+func needsProgram(plan string, p *scenarios.Plan, r *hunt.Saved) error {
 	switch {
 	case r != nil && len(r.Commands) > 0 && r.Package == "":
 		return usage("%s ran programs, and zoobreak executes no command that a finding stores. Read this one, and run it yourself: %s", plan, r.Command)
@@ -321,7 +320,7 @@ func needsProgram(plan string, p *scenarios.Plan, r *reports.Record) error {
 }
 
 // changedPrograms says how the programs of a scenario differ from those that a finding ran.
-func changedPrograms(s *scenarios.Scenario, r *reports.Record) (notes []string) {
+func changedPrograms(s *scenarios.Scenario, r *hunt.Saved) (notes []string) {
 	if r == nil || len(r.Commands) == 0 {
 		return nil
 	}

@@ -13,8 +13,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/host/container/store"
 )
@@ -82,7 +82,7 @@ func suggestWorkload(w io.Writer, s *scenarios.Scenario) {
 }
 
 // changedImages says how the images of a scenario differ from those that a finding ran.
-func changedImages(s *scenarios.Scenario, r *reports.Record) (notes []string) {
+func changedImages(s *scenarios.Scenario, r *hunt.Saved) (notes []string) {
 	now := s.System.Digests()
 	for _, name := range slices.Sorted(maps.Keys(r.Images)) {
 		if then := r.Images[name]; now[name] != "" && now[name] != then {

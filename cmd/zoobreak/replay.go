@@ -68,7 +68,7 @@ It exits with 1 if the plan's finding shows, and otherwise with 2. Without a pla
 // saved is a plan from a file, with what it needs to be run.
 type saved struct {
 	plan     *scenarios.Plan
-	record   *reports.Record // nil: there is no finding beside it
+	record   *hunt.Saved // nil: there is no finding beside it
 	scenario *scenarios.Scenario
 	test     *usertest.Test // that the scenario stands for; nil: none
 	pool     *worker.Pool

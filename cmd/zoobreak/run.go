@@ -103,7 +103,7 @@ func twins(a, b string) bool {
 }
 
 // loadPlan reads a plan for a command: a bad one is a mistake of the caller.
-func loadPlan(path string) (*scenarios.Plan, *reports.Record, error) {
+func loadPlan(path string) (*scenarios.Plan, *hunt.Saved, error) {
 	if err := besidePlan(path); err != nil {
 		return nil, nil, err
 	}
