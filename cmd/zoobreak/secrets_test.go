@@ -3,6 +3,7 @@ package main_test
 import (
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -93,4 +94,65 @@ faults: {max: 0}
 	record := strings.ReplaceAll(contentOf(t, finding, "finding.json"), "*******", "example")
 	require.NoError(t, os.WriteFile(filepath.Join(finding, "finding.json"), []byte(record), 0o666))
 	replays("as a release saved it that did not mask")
+}
+
+// assertNoneWritten checks that a text is in no file of a directory but the one that the test has put it into.
+func assertNoneWritten(t *testing.T, dir, text, given string) {
+	require.NoError(t, filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
+		if content, _ := os.ReadFile(path); e.Name() != given { // a directory has none
+			assert.NotContains(t, path+string(content), text, path)
+		}
+		return err
+	}))
+}
+
+func TestAPasswordInTheSourceIsMaskedInTheSignature(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	dir, zoobreak := programsIn(t, map[string]string{
+		"app.sh": "PASSWORD='Quince-7-Tree'\necho \"zoobreak: fail refused $PASSWORD\"; sleep 99",
+	})
+	for _, mode := range []string{"keeps the plan", "replays it"} {
+		r := zoobreak("hunt", "--seeds=2", "--workers=1", "--no-faults", "--clients=1", "--plans=plans", "--", "bash", "app.sh")
+		require.Equal(t, 1, r.code, r.out+r.err)
+		assert.Contains(t, r.out+r.err, "refused *************", mode)
+		assert.NotContains(t, r.out+r.err, "Quince", mode)
+	}
+	assertNoneWritten(t, dir, "Quince", "app.sh")
+}
+
+// The client learns its password from a file, uses it in a path, and only then logs in.
+var loginFromAFile = map[string]string{
+	"word": "Quince-7-Tree\n",
+	"s.yaml": `roles:
+  - name: sink
+    server: true
+    command: [perl, -MIO::Socket::INET, -e, '$s = IO::Socket::INET->new(LocalPort => 80, Listen => 5); push @all, $s->accept while 1']
+  - {name: app, command: bash app.sh}
+faults: {max: 0}
+duration: 4s
+`,
+	"app.sh": `sleep 1; read w < word; test -e /tmp/before-$w
+{ echo -n "Authorization: Bearer ${w:0:3}"; sleep 0.1; echo ${w:3}; } > /dev/tcp/sink1/80
+test -e /tmp/after-$w; echo "logged in with $w"; echo "zoobreak: fail refused"; sleep 99
+`,
+}
+
+func TestALoginIsMaskedInWhatIsWrittenDuringTheRun(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	dir, _ := programsIn(t, loginFromAFile)
+	c := exec.Command(binary, "run", "s.yaml", "--seed=1", "--output")
+	c.Dir, c.Env = dir, []string{"PATH=/usr/bin:/bin", "ZOOBREAK_SYSCALLS=" + filepath.Join(t.TempDir(), "calls")}
+	r := run(t, c)
+	require.Equal(t, 1, r.code, r.out+r.err)
+	assert.Contains(t, r.out+r.err, "logged in with *************")
+	calls := contentOf(t, strings.TrimPrefix(c.Env[1], "ZOOBREAK_SYSCALLS="))
+	assert.Contains(t, calls, "/tmp/before-*************")
+	assert.Contains(t, calls, "/tmp/after-*************")
+	assert.NotContains(t, r.out+r.err+calls, "Quince")
 }

@@ -1,11 +1,13 @@
 package capture
 
+// direction is one half of a connection.
+type direction struct {
+	stream     uint32
+	fromDialer bool
+}
+
 // streams returns each datagram, and each direction of a connection as a whole, with the stream of each packet that has data.
 func (c *Capture) streams() (all [][]byte, streamOf []int) {
-	type direction struct {
-		stream     uint32
-		fromDialer bool
-	}
 	numbers := map[direction]int{}
 	streamOf = make([]int, len(c.Packets))
 	for i := range c.Packets {

@@ -2,6 +2,7 @@ package secret
 
 import (
 	"bytes"
+	"cmp"
 	"maps"
 	"os"
 	"regexp"
@@ -42,6 +43,22 @@ func (m *Mask) with(secrets, public []string) *Mask {
 		}
 	}
 	return more
+}
+
+// Union returns a mask with the secrets of both. That is m itself if the other has no more.
+func (m *Mask) Union(other *Mask) *Mask {
+	if m == nil || other == nil {
+		return cmp.Or(m, other)
+	}
+	var more []string
+	for head, forms := range other.forms {
+		for _, f := range forms {
+			if !slices.Contains(m.forms[head], f) {
+				more = append(more, f.secret)
+			}
+		}
+	}
+	return m.with(more, m.public)
 }
 
 // IsMasked reports whether a text may have been masked.

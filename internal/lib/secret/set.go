@@ -10,29 +10,30 @@ import (
 type Set struct {
 	secrets, suspects, public []string
 	known, cautious           *Mask
+	values                    []Value // those that have been classified
 }
 
 // latest saves classifying the same values for each run of a hunt, which would take longer than a short run does.
-var latest atomic.Pointer[classified]
-
-type classified struct {
-	values []Value
-	set    *Set
-}
+var latest atomic.Pointer[Set]
 
 // NewSet classifies values. Public are names that reports must show, such as those of roles: nothing inside one is masked.
 func NewSet(values []Value, public []string) *Set {
-	if c := latest.Load(); c != nil && slices.Equal(c.values, values) && slices.Equal(c.set.public, public) {
-		return c.set
+	if s := latest.Load(); s != nil && slices.Equal(s.values, values) && slices.Equal(s.public, public) {
+		return s
 	}
-	var secrets, suspects []string
+	secrets, suspects := classifyAll(values)
+	s := newSet(secrets, suspects, public)
+	s.values = values
+	latest.Store(s)
+	return s
+}
+
+func classifyAll(values []Value) (secrets, suspects []string) {
 	for _, v := range values {
 		sure, unsure := v.classify()
 		secrets, suspects = append(secrets, sure...), append(suspects, unsure...)
 	}
-	s := newSet(secrets, suspects, public)
-	latest.Store(&classified{values, s})
-	return s
+	return secrets, suspects
 }
 
 func newSet(secrets, suspects, public []string) *Set {
@@ -56,6 +57,22 @@ func (s *Set) With(secrets []string) *Set {
 	more := *s
 	more.secrets = maskable(slices.Concat(s.secrets, secrets))
 	more.known, more.cautious = s.known.with(secrets, s.public), s.cautious.with(secrets, s.public)
+	return &more
+}
+
+// WithValues returns the set with the secrets and suspects in more values.
+func (s *Set) WithValues(values []Value) *Set {
+	if s == nil {
+		return nil
+	}
+	values = slices.DeleteFunc(slices.Clone(values), func(v Value) bool { return slices.Contains(s.values, v) })
+	if len(values) == 0 {
+		return s
+	}
+	secrets, suspects := classifyAll(values)
+	more := *s.With(secrets)
+	more.values, more.suspects = slices.Concat(s.values, values), maskable(slices.Concat(s.suspects, suspects))
+	more.cautious = more.cautious.with(suspects, s.public)
 	return &more
 }
 

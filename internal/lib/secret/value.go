@@ -53,10 +53,26 @@ func fromJavaProperties(line string) (all []Value) {
 	return all
 }
 
-// FromProcess returns the variables and arguments of this process, all of which a Go test's programs can read.
+// initialEnvironment has the variables that a test may have read and then unset.
+var initialEnvironment = os.Environ()
+
+// FromProcess returns the arguments of this process, and its variables, now and at its start. A Go test's programs can know all.
 func FromProcess() []Value {
-	all := []Value{FromCommand(os.Args)}
-	for _, entry := range os.Environ() {
+	return append(FromInherited(slices.Concat(initialEnvironment, SetSince(initialEnvironment))), FromCommand(os.Args))
+}
+
+// SetSince returns the entries of the environment that an earlier result of os.Environ does not have.
+func SetSince(earlier []string) []string {
+	now := os.Environ()
+	if slices.Equal(now, earlier) {
+		return nil
+	}
+	return slices.DeleteFunc(now, func(entry string) bool { return slices.Contains(earlier, entry) })
+}
+
+// FromInherited returns the values of entries NAME=VALUE in the environment of a Go test.
+func FromInherited(entries []string) (all []Value) {
+	for _, entry := range entries {
 		name, text, _ := strings.Cut(entry, "=")
 		all = append(all, Value{name, text, Inherited})
 	}

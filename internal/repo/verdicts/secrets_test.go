@@ -120,7 +120,7 @@ func (o output) shows(t *testing.T, name, word string, masks int) {
 func TestNoPasswordLeavesAGoTest(t *testing.T) {
 	slowtest.EndToEnd(t)
 	need(t, "and nothing else", "true")
-	command := offline(build(t, "login", "./testdata/secrets/go", "go", "test", "-c"), "-password=Zq7flag9Xk")
+	command := offline(build(t, "login", "./testdata/secrets/go", "go", "test", "-c"), "-password=Zq7flag9Xk", "-test.run=TestLogin")
 	for _, asProcesses := range []bool{false, true} {
 		t.Run(fmt.Sprint("processes=", asProcesses), func(t *testing.T) {
 			o := failIn(t, t.TempDir(), command, fmt.Sprint("ZOOBREAK_PROCESSES=", asProcesses))
@@ -130,6 +130,19 @@ func TestNoPasswordLeavesAGoTest(t *testing.T) {
 				o.shows(t, pcapng.File, "sent ", 5)
 			}
 		})
+	}
+}
+
+func TestNoPasswordLeavesAGoTestThatChangesItsVariables(t *testing.T) {
+	slowtest.EndToEnd(t)
+	need(t, "and nothing else", "true")
+	command := offline(build(t, "login", "./testdata/secrets/go", "go", "test", "-c"), "-test.run=TestVariables")
+	for _, asProcesses := range []bool{false, true} {
+		project := t.TempDir()
+		run(t, "cp", "testdata/secrets/go/login_test.go", project)
+		o := failIn(t, project, command, fmt.Sprint("ZOOBREAK_PROCESSES=", asProcesses))
+		o.shows(t, "console", "refused ", 4)
+		o.shows(t, hunts.HistoryFile, "has ", 4)
 	}
 }
 

@@ -37,7 +37,7 @@ func (d *Deployment) transcribe(name, host string, role resolved.Role) func(stri
 		}
 		t.text = fmt.Appendf(t.text, "%11v  %s\n", d.now(), text)
 		if d.options.Print != nil {
-			d.options.Print(history.OutputLine{At: d.now(), Process: name, Host: host, Text: d.options.Secrets.Text(text)})
+			d.options.Print(history.OutputLine{At: d.now(), Process: name, Host: host, Text: d.liveMask().Text(text)})
 		}
 	}
 }

@@ -109,7 +109,7 @@ func (d *Deployment) config(spec guest.Spec, role resolved.Role, p *program.Prog
 		Jobs:       d.scenario.System.HasJobs(),
 		Launcher:   d.options.Launcher,
 		Secret:     secret,
-		Mask:       d.options.Secrets,
+		Mask:       d.liveMask,
 		Sites:      d.sites,
 		Opened:     d.inputRecorder(),
 		Root:       d.startsAsRoot(role.Name),

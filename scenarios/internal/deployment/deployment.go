@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/net/capture"
 	"github.com/zoobreak/zoobreak/scenarios/internal/etcdtap"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
@@ -58,7 +57,6 @@ type Options struct {
 	Sites      bool                     // collect call sites
 	Writes     bool                     // watch the writes of an existing test, with their call sites
 	Print      func(history.OutputLine) // gets the output as it comes
-	Secrets    *secret.Mask             // for what is written while the run goes on
 	Tape       *tape.Session            // nil without snapshots
 	Archives   Archives
 	Launcher   trap.Launcher // nil unless the clients are plain processes
@@ -104,6 +102,7 @@ type Deployment struct {
 	etcd    etcdtap.Observer
 	packets *capture.Recorder // nil: traffic is not captured
 	sent    *capture.Recorder // the same packets, also of a run that needs them only to find secrets
+	secrets learned
 	opened  map[recorded.Input]bool
 	echoTo  func(process, line string)
 	muted   bool
@@ -130,6 +129,7 @@ func New(w World, s *resolved.Scenario, p *resolved.Plan, o Options) *Deployment
 		d.sites = processes.New(d.log, d.now, packages)
 	}
 	d.beginCapture()
+	d.beginSecrets()
 	d.watchClaims()
 	d.addSupervisor()
 	return d

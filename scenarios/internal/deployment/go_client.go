@@ -115,6 +115,8 @@ func (g *goClient) Hears(line string) bool {
 	case m.Refused != nil:
 		m.Refused.Process = g.greeting.Name
 		g.d.fail(m.Refused)
+	case m.Variables != nil:
+		g.d.LearnVariables(m.Variables)
 	case m.CleanedUp:
 		g.cleanedUp = true
 	case m.Census != nil:

@@ -13,7 +13,12 @@ func (d *Deployment) inputRecorder() func(recorded.Input) {
 	if d.opened == nil {
 		d.opened = map[recorded.Input]bool{}
 	}
-	return func(in recorded.Input) { d.opened[in] = true }
+	return func(in recorded.Input) {
+		if !d.opened[in] {
+			d.opened[in] = true
+			d.learnFromInput(in)
+		}
+	}
 }
 
 // Inputs returns the value of history.Log.Inputs.

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"os"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
@@ -54,16 +55,17 @@ type world struct {
 	finished    bool             // it has been judged
 	lastLook    looks
 
-	accesses   accesses // of programs to the resource outside the service
-	trace      []outcome.TraceEvent
-	warnings   []history.Warning
-	earlyStops []recorded.EarlyStop
-	secrets    *secret.Set
-	exchanges  exchanges           // of the clients of a cluster, if the history is kept
-	requests   *caveats.Observer   // nil unless guests use ZooKeeper
-	unaimed    *caveats.Observer   // of the user's servers, if faults do not take them for its clients
-	gate       *races.Gate         // nil unless faults reorder requests
-	sampler    *divergence.Sampler // nil: nobody looks
+	accesses    accesses // of programs to the resource outside the service
+	trace       []outcome.TraceEvent
+	warnings    []history.Warning
+	earlyStops  []recorded.EarlyStop
+	secrets     *secret.Set
+	environment []string            // of this process when the run began
+	exchanges   exchanges           // of the clients of a cluster, if the history is kept
+	requests    *caveats.Observer   // nil unless guests use ZooKeeper
+	unaimed     *caveats.Observer   // of the user's servers, if faults do not take them for its clients
+	gate        *races.Gate         // nil unless faults reorder requests
+	sampler     *divergence.Sampler // nil: nobody looks
 }
 
 // builtInClient is a client that is a state machine.
@@ -76,6 +78,7 @@ type builtInClient struct {
 func build(s *resolved.Scenario, p *resolved.Plan, o Options, b *guest.Bubble) *world {
 	w := emptyWorld(*s, p)
 	w.options, w.bubble, w.secrets = o, b, s.Secrets
+	w.environment = os.Environ()
 	w.beginRoot(o.tape)
 	w.observeEnsemble()
 	reserveHistory(p, w.log)

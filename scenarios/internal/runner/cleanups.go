@@ -49,6 +49,7 @@ func (w *world) patienceForCleanup() time.Duration { return max(cleanupPatience,
 func (w *world) runCleanups(first *gotest.Cleanup, ofServers bool) error {
 	patience := w.patienceForCleanup()
 	for c := first; c != nil; c = w.cleanups.Next(ofServers) {
+		w.learnVariables() // that of t.Setenv removes its variable
 		w.cleanups.Start(c)
 		if err := w.passUntil(c.Done, patience); err != nil {
 			return err

@@ -15,7 +15,7 @@ import (
 func (w *world) deploy() {
 	o := deployment.Options{
 		History: w.options.History, RealInputs: w.options.Look != nil, Print: w.options.Debugging.Print,
-		Sites: w.options.Debugging.Sites, Secrets: w.secrets.Cautious(), Tape: w.tape, Archives: w.options.Archives, FailedAlone: w.options.failedAlone,
+		Sites: w.options.Debugging.Sites, Tape: w.tape, Archives: w.options.Archives, FailedAlone: w.options.failedAlone,
 		Launcher: w.options.RealTime, Writes: w.options.watchesWrites(w.plan),
 	}
 	if observer, ok := w.service.Hooks.(serverObserver); ok {

@@ -45,7 +45,7 @@ func runSession(s *resolved.Scenario, p *resolved.Plan, o Options) (out *outcome
 		out = w.finish(err)
 	}
 	if out == nil && err != nil {
-		out = maskOutcome(s.Secrets.Cautious(), failed(s, p, runchecks.Failure(abortOf(err))))
+		out = maskOutcome(s.Secrets.Cautious(), s.Secrets.Cautious(), failed(s, p, runchecks.Failure(abortOf(err))))
 	}
 	return out, clean && err == nil
 }
@@ -71,7 +71,7 @@ func openBubble(w *world) guestRuntime {
 	services := w.deployment.ServiceNames()
 	guest.Share(w.bubble, &services)
 	w.bubble.Divide(w.plan.Duration / history.Periods)
-	w.bubble.WatchTest(w.scenario.GuestChecks.Failed)
+	w.bubble.WatchTest(w.testFailed())
 	w.cleanups = gotest.Begin(!w.plan.Rules.NoTestCleanups)
 	ops := make(planned.Table[workloads.Op], w.plan.Clients)
 	guest.Share(w.bubble, &ops)

@@ -117,12 +117,14 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 	log.End = w.end(err)
 	log.Inputs, log.LookedAt = w.deployment.Inputs(), w.scenario.View.SeenFiles()
 	w.hideFolderNames(log)
-	w.secrets = w.secrets.After(w.deployment.Sent())
+	w.learnVariables()
+	w.secrets = w.deployment.Secrets()
 	unmasked := *log
 	maskMessages(w.secrets.Mask(), log)
 	out = w.judge(log)
 	w.deployment.WarnOfLikelyMistakes(log, out)
 	w.addAliases(out, &unmasked)
+	inEveryRun := w.secrets.Mask() // a signature must not depend on whether source is quoted, or a replay would not match it
 	if w.programs != nil {
 		w.programs.stop()
 	}
@@ -145,8 +147,9 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 	if w.sampler != nil {
 		out.Samples = w.sampler.Samples()
 	}
+	trap.MaskTrace(w.secrets.Mask())
 	out.Masked = w.maskedArguments()
-	return maskOutcome(w.secrets.Mask(), out)
+	return maskOutcome(inEveryRun, w.secrets.Mask(), out)
 }
 
 // watch keeps what is asked for of the events.

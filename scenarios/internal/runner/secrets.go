@@ -19,7 +19,7 @@ import (
 var unmaskedFields = []string{
 	"Checkout", // a replay needs its paths as they are
 	"Kind", "Status", "Source", "Class", "Rule", "Checker", "Clause", "Fault", "Plan", "Seed", "Digest", "Inputs", "Traffic",
-	"Scenario", "Settings", "Signature", "Aliases",
+	"Scenario", "Settings", "Signature", "Formerly", "Aliases",
 }
 
 // maskMessages masks what programs have said about their failures, before the checkers make signatures of it. A signature
@@ -69,6 +69,7 @@ func replaced[T any](all []T, f func(*T) *T) []T {
 // addAliases judges the history again, without a mask and with the widest one, if a signature may depend on that.
 func (w *world) addAliases(out *outcome.Outcome, unmasked *history.Log) {
 	widest := w.secrets.Widest()
+	given := w.scenario.Secrets.Mask() // that of stored signatures and of patterns, which are masked when they are read
 	depends := func(texts ...string) bool {
 		return slices.ContainsFunc(texts, func(text string) bool { return secret.IsMasked(text) || widest.Text(text) != text })
 	}
@@ -89,7 +90,8 @@ func (w *world) addAliases(out *outcome.Outcome, unmasked *history.Log) {
 				}
 				for _, signature := range []string{same.Signature, cmp.Or(same.Formerly, same.Signature)} {
 					f.Aliases = withAlias(f.Aliases, f.Signature, m.Text(signature))
-					f.Aliases = withAlias(f.Aliases, f.Signature, w.secrets.Mask().Text(signature)) // a stored one is masked when it is read
+					f.Aliases = withAlias(f.Aliases, f.Signature, w.secrets.Mask().Text(signature))
+					f.Aliases = withAlias(f.Aliases, f.Signature, given.Text(signature))
 				}
 			}
 		}
@@ -98,6 +100,7 @@ func (w *world) addAliases(out *outcome.Outcome, unmasked *history.Log) {
 			for _, same := range other.Warnings {
 				if same.Kind == x.Kind && widest.Text(same.Message) == widest.Text(x.Message) && inWarning(*x) {
 					x.Aliases = withAlias(x.Aliases, x.Subject, m.Text(same.Subject))
+					x.Aliases = withAlias(x.Aliases, x.Subject, given.Text(same.Subject))
 				}
 			}
 		}
@@ -122,6 +125,28 @@ func findingsOf(out *outcome.Outcome) (all []*outcome.Finding) {
 		all = append(all, &out.Doubts[i].Finding)
 	}
 	return all
+}
+
+// learnVariables adds the secrets in the variables that programs in this process have set.
+func (w *world) learnVariables() {
+	if w.bubble != nil {
+		w.deployment.LearnVariables(secret.SetSince(w.environment))
+	}
+}
+
+// testFailed returns the scenario's function of that name, or nil. A program may unset a variable soon after it has failed with it.
+func (w *world) testFailed() func() bool {
+	failed := w.scenario.GuestChecks.Failed
+	if failed == nil {
+		return nil
+	}
+	return func() bool {
+		if !failed() {
+			return false
+		}
+		w.learnVariables()
+		return true
+	}
 }
 
 // loginsInSources returns the passwords in the source code that a report quotes, which the run need not have sent.
@@ -154,11 +179,10 @@ func (w *world) maskedArguments() recorded.MaskedArguments {
 }
 
 // maskOutcome returns the outcome, with its history and files, without secrets.
-func maskOutcome(m *secret.Mask, out *outcome.Outcome) *outcome.Outcome {
-	if m == nil {
-		return out
+func maskOutcome(ofSignatures, m *secret.Mask, out *outcome.Outcome) *outcome.Outcome {
+	if ofSignatures != nil {
+		maskSignatures(ofSignatures, out)
 	}
-	maskSignatures(m, out)
 	return secret.Without(m, out, unmaskedFields...)
 }
 

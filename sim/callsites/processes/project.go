@@ -29,6 +29,15 @@ func (p *Project) Find(pkg, file string) string {
 	return p.sources.shown(p.sources.findJava(history.Site{File: file, Package: pkg}))
 }
 
+// SourcesNamedAfter returns the real paths of the files that may declare a class, given without its package.
+func (p *Project) SourcesNamedAfter(class string) (all []string) {
+	outer, _, _ := strings.Cut(class, "$")
+	for _, extension := range jvmSources {
+		all = append(all, p.sources.byName[outer+extension]...)
+	}
+	return all
+}
+
 var typeDeclaration = regexp.MustCompile(`\b(?:class|interface|enum|record|object)\s+([A-Z]\w*)`)
 
 // ClassPatterns returns names with wildcards that match at least all classes of the project.

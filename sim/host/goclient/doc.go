@@ -11,7 +11,7 @@
 // Does not own: the syntax of declarations (sim/host/trap/lines), the methods that programs call (sim/guest), or the
 // simulator's end (scenarios/internal/deployment).
 //
-// May import: history, workloads, internal/lib/rng, sim/host/machine/record and sim/host/trap/lines.
+// May import: history, workloads, internal/lib/rng, internal/lib/secret, sim/host/machine/record and sim/host/trap/lines.
 //
 // Start reading at: Message, then Link.
 package goclient

@@ -8,9 +8,11 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 	"github.com/zoobreak/zoobreak/sim/host/trap/lines"
 )
@@ -26,6 +28,8 @@ type Link struct {
 	out    io.Writer
 	orders chan Order
 
+	environment atomic.Pointer[[]string] // the variables that the simulator knows
+
 	mu     sync.Mutex // guards the rest, and keeps the questions in the order of their lines
 	writer lines.Writer
 	// Each kind of question is answered in order.
@@ -39,6 +43,8 @@ func Open() *Link { return newLink(standardInput(), standardOutput) }
 func newLink(in io.Reader, out io.Writer) *Link {
 	const unanswered = 16 // more than the simulator ever sends before a client has dealt with one
 	l := &Link{out: out, orders: make(chan Order, unanswered)}
+	known := os.Environ()
+	l.environment.Store(&known)
 	go l.read(bufio.NewReader(in))
 	return l
 }
@@ -86,7 +92,13 @@ func ask[T any](l *Link, questions *[]chan T, line string) T {
 }
 
 // write must not fail silently, because the run would pass without the declaration.
+// It first names the variables that are new, because the line may have one that is a password.
 func (l *Link) write(line string) {
+	if set := secret.SetSince(*l.environment.Load()); len(set) > 0 {
+		known := os.Environ()
+		l.environment.Store(&known)
+		line = Message{Variables: set}.line() + "\n" + line
+	}
 	if _, err := io.WriteString(l.out, line+"\n"); err != nil {
 		panic("zootest: a client that is a process needs its standard output: " + err.Error())
 	}

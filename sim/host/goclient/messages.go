@@ -28,6 +28,8 @@ type Message struct {
 	Failed   *Log   `json:",omitempty"` // an assertion has failed
 	Raced    string `json:",omitempty"` // the report of the race detector
 
+	Variables []string `json:",omitempty"` // its program has set them, and they may be secrets; each is NAME=VALUE
+
 	Warning *history.Warning    `json:",omitempty"`
 	Refused *history.SetupError `json:",omitempty"` // the test cannot run so
 

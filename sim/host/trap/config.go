@@ -48,8 +48,8 @@ type Config struct {
 	Jobs bool
 	// Secret says that the program may know a secret of the user, so the arguments of its commands are not shown.
 	Secret bool
-	// Mask is applied to the trace of system calls.
-	Mask *secret.Mask
+	// Mask, if set, returns the secrets that are known by now, for the trace of system calls.
+	Mask func() *secret.Mask
 	// Budget is shared by the guests of a run; nil: there are no limits.
 	Budget *budget.Budget
 	// Operator, if set, starts and ends the program, and takes its answers.

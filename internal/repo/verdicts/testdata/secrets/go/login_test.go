@@ -27,3 +27,20 @@ func TestLogin(t *testing.T) {
 		t.Error("refused " + all)
 	})
 }
+
+// TestVariables sends nothing. Its passwords are in its source, or in variables that exist only for a while.
+func TestVariables(t *testing.T) {
+	const password = "Zq7literal9Xk"
+	early := os.Getenv("DB_PASSWORD")
+	os.Unsetenv("DB_PASSWORD")
+	made := func(word string) string { return "Zq7" + word + "9Xk" }
+	zootest.Hunt(t, zootest.World{Clients: 1}, func(p *zootest.Process) {
+		t.Setenv("API_TOKEN", made("setenv"))
+		os.Setenv("BRIEF_TOKEN", made("brief"))
+		defer os.Unsetenv("BRIEF_TOKEN")
+		all := "open-marker " + password + " " + early + " " + os.Getenv("API_TOKEN") + " " + os.Getenv("BRIEF_TOKEN")
+		p.Printf("has %s", all)
+		t.Error("refused " + all)
+		time.Sleep(time.Second)
+	})
+}

@@ -1,0 +1,91 @@
+package deployment
+
+import (
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/secret"
+	"github.com/zoobreak/zoobreak/net/capture"
+	"github.com/zoobreak/zoobreak/sim/callsites/processes"
+)
+
+// learned has the secrets of a scenario, with those that its run has revealed so far.
+type learned struct {
+	set *secret.Set // from source files and variables
+	// live also has the logins in the traffic that has been read. One that is still being sent may be incomplete, so this is only
+	// for what is written while the run goes on.
+	live    *secret.Set
+	traffic capture.Follower
+}
+
+func (l *learned) add(logins []string) { l.set, l.live = l.set.With(logins), l.live.With(logins) }
+
+func (d *Deployment) beginSecrets() {
+	d.secrets.set, d.secrets.live = d.scenario.Secrets, d.scenario.Secrets
+	if testing.Testing() && (d.scenario.GoClients || d.scenario.Kinds.HasInProcess()) {
+		for _, file := range testSources() {
+			d.secrets.add(secret.LoginsInFile(file))
+		}
+	}
+}
+
+// Secrets returns all that are known by now.
+func (d *Deployment) Secrets() *secret.Set { return d.secrets.set.After(d.Sent()) }
+
+// liveMask returns the mask for what is written now, while the run goes on.
+func (d *Deployment) liveMask() *secret.Mask {
+	if d.sent != nil {
+		d.secrets.live = d.secrets.live.After(d.secrets.traffic.Next(d.sent))
+	}
+	return d.secrets.live.Cautious()
+}
+
+// LearnVariables adds the secrets in variables that a Go program has set. An entry is NAME=VALUE.
+func (d *Deployment) LearnVariables(entries []string) {
+	values := secret.FromInherited(entries)
+	d.secrets.set, d.secrets.live = d.secrets.set.WithValues(values), d.secrets.live.WithValues(values)
+}
+
+// learnFromInput adds the passwords in the source of a file that a program has opened. Every run must know them, because the
+// signature of a finding is printed and stored before any source is quoted.
+func (d *Deployment) learnFromInput(in recorded.Input) {
+	var sources []string
+	switch extension := path.Ext(in.Path); {
+	case extension == ".class":
+		sources = javaProject().SourcesNamedAfter(strings.TrimSuffix(path.Base(in.Path), extension))
+	case slices.Contains(scriptExtensions, extension) && !installedCode.MatchString(in.Path):
+		sources = []string{in.Path}
+	}
+	for _, file := range sources {
+		d.secrets.add(secret.LoginsInFile(file))
+	}
+}
+
+var (
+	scriptExtensions = []string{".py", ".js", ".mjs", ".cjs", ".ts", ".rb", ".pl", ".php", ".lua", ".sh", ".java"}
+	// installedCode matches the files of runtimes and libraries, whose passwords are examples.
+	installedCode = regexp.MustCompile(`/usr/(local/)?(lib|lib64|share)/|/lib/(python\d|ruby/)|-packages/|/node_modules/|/vendor/`)
+)
+
+// startDir is the directory of the package under test in a Go test, which may leave it later.
+var startDir, _ = os.Getwd()
+
+var (
+	javaProject = sync.OnceValue(func() *processes.Project { return processes.ProjectOf([]string{startDir}) })
+	testSources = sync.OnceValue(func() (all []string) {
+		entries, _ := os.ReadDir(startDir) // a test binary may run without its source
+		for _, e := range entries {
+			if path.Ext(e.Name()) == ".go" {
+				all = append(all, filepath.Join(startDir, e.Name()))
+			}
+		}
+		return all
+	})
+)
