@@ -48,10 +48,13 @@ func (s *Scenario) argumentTexts() map[string]string {
 	return texts
 }
 
-// MaskSignature masks a stored signature, which an earlier release may have written with a secret. The result matches the same
-// findings, by their aliases.
+// MaskSignature masks a pattern, or a signature that an earlier release has stored. The result matches the same findings, by
+// their aliases.
 func MaskSignature(s *Scenario, signature string) string {
-	rule, _, _ := strings.Cut(signature, ": ")
+	rule, _, hasMore := strings.Cut(signature, ": ")
+	if !hasMore {
+		return signature
+	}
 	return rule + s.secrets().Mask().Text(signature[len(rule):])
 }
 

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -155,4 +156,26 @@ func TestALoginIsMaskedInWhatIsWrittenDuringTheRun(t *testing.T) {
 	assert.Contains(t, calls, "/tmp/before-*************")
 	assert.Contains(t, calls, "/tmp/after-*************")
 	assert.NotContains(t, r.out+r.err+calls, "Quince")
+}
+
+func TestAPatternThatSpellsOutASecretIsMasked(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	const pattern = "process-fail: refused the-secret-value"
+	dir, zoobreak := programsIn(t, map[string]string{"app.sh": `echo "zoobreak: fail refused $SECRET"; sleep 99`})
+	for _, c := range []struct {
+		flags []string
+		shows string
+	}{
+		{[]string{"--accept", pattern, "--result=result.json"}, `(?i)accepted.*refused \*{16}`},
+		{[]string{"--expect", pattern + " again", "--plans=missing"}, `refused \*{16} again" is expected`},
+	} {
+		common := []string{"hunt", "--seeds=1", "--workers=1", "--no-faults", "--clients=1", "--env", "SECRET"}
+		r := zoobreak(slices.Concat(common, c.flags, []string{"--", "bash", "app.sh"})...)
+		assert.Regexp(t, c.shows, r.out+r.err)
+		assert.NotContains(t, r.out+r.err, "secret-value")
+		assertNoneWritten(t, dir, "secret-value", "")
+	}
 }

@@ -82,7 +82,21 @@ func New(front Front, x settings.Resolved, hunted []*scenarios.Scenario, own ...
 	if front.ofFramework {
 		t.Expect, t.Unmeasured = verdict.Pattern(x.Expect), t.ShrinkRuns() == 0
 	}
+	t.maskPatterns()
 	return t
+}
+
+// maskPatterns removes the secrets that patterns spell out, because results print and store those. They match the same findings.
+func (t *Test) maskPatterns() {
+	for _, s := range t.Scenarios {
+		t.Expect = verdict.Pattern(scenarios.MaskSignature(s, string(t.Expect)))
+		for i, a := range t.Accepted {
+			t.Accepted[i].Rule = scenarios.MaskSignature(s, a.Rule)
+		}
+		for i, a := range t.Expired {
+			t.Expired[i].Rule = scenarios.MaskSignature(s, a.Rule)
+		}
+	}
 }
 
 // Acceptance is a pattern of findings that fail nothing.
@@ -124,6 +138,7 @@ func (t *Test) AcceptStanding(file string) (err error) {
 	for _, a := range standing {
 		t.Accepted = append(t.Accepted, Acceptance{a.Rule, a.Reason, true})
 	}
+	t.maskPatterns()
 	return err
 }
 
