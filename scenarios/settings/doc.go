@@ -5,7 +5,7 @@
 //
 // Does not own: reading files, flags or the environment (the front ends), or changing a scenario (scenarios).
 //
-// May import: history, sim/fault, wire, sim/fault/defaults.
+// May import: history, sim/fault, wire, sim/fault/defaults, internal/lib/spelling.
 //
 // Start reading at: Settings and Rows in table.go, then Request.Resolve.
 package settings

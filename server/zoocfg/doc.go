@@ -8,7 +8,7 @@
 // Does not own: what the settings do (package server).
 //
 // May import: server, node/quorum, server/status for the four-letter words,
-// server/internal/properties for the syntax.
+// server/internal/properties for the syntax, internal/lib/spelling.
 //
 // Start reading at: Build.
 package zoocfg
