@@ -96,7 +96,7 @@ func (d definitions) ofKind(t reflect.Type) schema {
 		return schema{"type": "boolean"}
 	case t.Kind() == reflect.String:
 		return schema{"type": "string"}
-	case t.Kind() == reflect.Slice:
+	case t.Kind() == reflect.Slice || t.Kind() == reflect.Array:
 		return schema{"type": []string{"array", "null"}, "items": d.of(t.Elem())}
 	case t.Kind() == reflect.Map:
 		return schema{"type": []string{"object", "null"}, "additionalProperties": d.of(t.Elem())}
