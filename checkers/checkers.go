@@ -38,16 +38,6 @@ func All() []Checker {
 	}
 }
 
-// ByName returns the checker of All with the name.
-func ByName(name string) (Checker, bool) {
-	for _, c := range All() {
-		if c.Name() == name {
-			return c, true
-		}
-	}
-	return nil, false
-}
-
 // New returns a checker that judges by rules of its own; examine looks at the evidence and
 // reports to a Result. It is the way to add rules to those of this package.
 func New(name string, rules []Rule, examine func(e *Evidence, r *Result)) Checker {

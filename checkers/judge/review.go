@@ -50,7 +50,7 @@ func Review(out *outcome.Outcome, c Controls) {
 			continue
 		}
 		known := len(out.Doubts)
-		out.SetAside(func(f outcome.Finding) []history.Limit {
+		setAside(out, func(f outcome.Finding) []history.Limit {
 			l := row.explains(c, f)
 			if l == nil {
 				return nil

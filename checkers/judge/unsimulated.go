@@ -21,7 +21,7 @@ func setAsideUnsimulated(log *history.Log, out *outcome.Outcome, set []checkers.
 	if end.Abort != nil && end.Abort.Kind == history.LimitReached {
 		out.EndedBy = &end.Limits[0]
 	}
-	out.SetAside(func(f outcome.Finding) []history.Limit {
+	setAside(out, func(f outcome.Finding) []history.Limit {
 		if x := reportedFailure(log, f); x != nil && x.Kind != history.Hung {
 			return refusalOf(x)
 		}
@@ -71,4 +71,24 @@ func explains(l history.Limit, f outcome.Finding, set []checkers.Checker) bool {
 func isAboutClients(f outcome.Finding) bool {
 	ofLocks := []checkers.Checker{checkers.Effects(), checkers.FencedEffects(), checkers.Belief(), checkers.Phantom(), checkers.Orphan(), checkers.Lock()}
 	return runchecks.Named(slices.Concat(ofLocks, guestchecks.All()), f.Checker) != nil
+}
+
+// setAside turns each finding for which explain returns limits into a Doubt, and leaves its check undecided unless
+// that has other findings. Call it before Settle.
+func setAside(o *outcome.Outcome, explain func(outcome.Finding) []history.Limit) {
+	for i := range o.Checks {
+		c := &o.Checks[i]
+		kept, reason := []outcome.Finding{}, ""
+		for _, f := range c.Findings {
+			if limits := explain(f); len(limits) > 0 {
+				o.Doubts, reason = append(o.Doubts, outcome.Doubt{Finding: f, Limits: limits}), limits[0].Error()
+			} else {
+				kept = append(kept, f)
+			}
+		}
+		if reason != "" {
+			c.Findings, c.Reason = kept, reason
+			c.Settle()
+		}
+	}
 }

@@ -31,7 +31,6 @@ func TestWhatCountsAsRemovingAFinding(t *testing.T) {
 		"c.Findings[0].Detail = `more`":            false,
 		"o.Checks = append(o.Checks[:0], c)":       true,
 		"c.Reason, c.Findings = ``, nil":           true,
-		"o.SetAside(nil)":                          true,
 		"o.Checks[0] = c":                          true,
 		"c.Findings[0].Class = outcome.Limitation": true,
 	} {

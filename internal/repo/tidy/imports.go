@@ -62,10 +62,7 @@ var Nevers = []Never{
 	{From: "checkers/...", To: "sim", Reason: "the history of a real cluster gets the same checkers"},
 	{From: "workloads", To: "checkers/...", Reason: "the built-in clients must not know how they are checked"},
 	{From: "workloads/drill", To: "checkers/...", Reason: "the same"},
-	{
-		From: "reports/...", To: "sim/...", Reason: "reports never run anything, and only carry the sums of what a run has read",
-		Except: []string{"sim/host/inputs", "sim/host/abi"},
-	},
+	{From: "reports/...", To: "sim/...", Reason: "reports never run anything"},
 	{
 		From: "reports/...", To: "checkers/...", Reason: "reports never decide, and only describe anomalies, defects and declarations",
 		Except: []string{"checkers/isolation", "checkers/defects", "checkers/declared"},
