@@ -45,7 +45,7 @@ func (b *binding) findArchives(ifMissing func(train func())) deployment.Archives
 	return deployment.PrepareArchives(roles, v, rules, deployment.ArchiveMaker{
 		Training: fmt.Sprint(rules.Engine, string(training.Compact())),
 		Train: func(a deployment.Archives) {
-			ifMissing(func() { s.bind(training).run(Options{}, a, v) })
+			ifMissing(func() { s.bind(training).run(Options{Questions: new(Questions)}, a, v) })
 		},
 		DumpModule: func(a *program.Archives) {
 			ifMissing(func() { s.bind(training).dumpModule(a, v) })
