@@ -14,7 +14,7 @@ import (
 // A hunt in three shards, merged, prints the table and ends with the code of one hunt.
 func TestShardsMergeToOneHunt(t *testing.T) {
 	t.Parallel()
-	slowtest.LongOnly(t, "it repeats a hunt in shards, as a test of package campaign does")
+	slowtest.LongOnly(t, "it repeats a hunt in shards, as a test of package hunt does")
 	dir := t.TempDir()
 	hunt := []string{"hunt", "register", "--bug", "deposed-serves", "--seeds", "1..180", "-v"}
 	whole := zoobreakIn(t, dir, append(hunt, "--keep-going")...)
