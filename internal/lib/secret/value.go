@@ -70,6 +70,9 @@ func SetSince(earlier []string) []string {
 	return slices.DeleteFunc(now, func(entry string) bool { return slices.Contains(earlier, entry) })
 }
 
+// Environment returns the entries of this process now, for a later call of SetSince.
+func Environment() []string { return os.Environ() }
+
 // FromInherited returns the values of entries NAME=VALUE in the environment of a Go test.
 func FromInherited(entries []string) (all []Value) {
 	for _, entry := range entries {

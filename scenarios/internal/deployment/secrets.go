@@ -1,19 +1,16 @@
 package deployment
 
 import (
-	"os"
 	"path"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
-	"testing"
 
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 	"github.com/zoobreak/zoobreak/net/capture"
 	"github.com/zoobreak/zoobreak/sim/callsites/processes"
+	"github.com/zoobreak/zoobreak/sim/host/gotest"
 )
 
 // learned has the secrets of a scenario, with those that its run has revealed so far.
@@ -29,8 +26,8 @@ func (l *learned) add(logins []string) { l.set, l.live = l.set.With(logins), l.l
 
 func (d *Deployment) beginSecrets() {
 	d.secrets.set, d.secrets.live = d.scenario.Secrets, d.scenario.Secrets
-	if testing.Testing() && (d.scenario.GoClients || d.scenario.Kinds.HasInProcess()) {
-		for _, file := range testSources() {
+	if d.scenario.GoClients || d.scenario.Kinds.HasInProcess() {
+		for _, file := range gotest.Sources() {
 			d.secrets.add(secret.LoginsInFile(file))
 		}
 	}
@@ -59,7 +56,7 @@ func (d *Deployment) learnFromInput(in recorded.Input) {
 	var sources []string
 	switch extension := path.Ext(in.Path); {
 	case extension == ".class":
-		sources = javaProject().SourcesNamedAfter(strings.TrimSuffix(path.Base(in.Path), extension))
+		sources = processes.StartProject().SourcesNamedAfter(strings.TrimSuffix(path.Base(in.Path), extension))
 	case slices.Contains(scriptExtensions, extension) && !installedCode.MatchString(in.Path):
 		sources = []string{in.Path}
 	}
@@ -72,20 +69,4 @@ var (
 	scriptExtensions = []string{".py", ".js", ".mjs", ".cjs", ".ts", ".rb", ".pl", ".php", ".lua", ".sh", ".java"}
 	// installedCode matches the files of runtimes and libraries, whose passwords are examples.
 	installedCode = regexp.MustCompile(`/usr/(local/)?(lib|lib64|share)/|/lib/(python\d|ruby/)|-packages/|/node_modules/|/vendor/`)
-)
-
-// startDir is the directory of the package under test in a Go test, which may leave it later.
-var startDir, _ = os.Getwd()
-
-var (
-	javaProject = sync.OnceValue(func() *processes.Project { return processes.ProjectOf([]string{startDir}) })
-	testSources = sync.OnceValue(func() (all []string) {
-		entries, _ := os.ReadDir(startDir) // a test binary may run without its source
-		for _, e := range entries {
-			if path.Ext(e.Name()) == ".go" {
-				all = append(all, filepath.Join(startDir, e.Name()))
-			}
-		}
-		return all
-	})
 )

@@ -1,7 +1,6 @@
 package runner
 
 import (
-	"os"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
@@ -78,7 +77,7 @@ type builtInClient struct {
 func build(s *resolved.Scenario, p *resolved.Plan, o Options, b *guest.Bubble) *world {
 	w := emptyWorld(*s, p)
 	w.options, w.bubble, w.secrets = o, b, s.Secrets
-	w.environment = os.Environ()
+	w.environment = secret.Environment()
 	w.beginRoot(o.tape)
 	w.observeEnsemble()
 	reserveHistory(p, w.log)

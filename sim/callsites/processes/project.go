@@ -7,12 +7,19 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/zoobreak/zoobreak/history"
 )
 
 // Project is the user's sources in the languages of the JVM, as call sites find them.
 type Project struct{ sources sources }
+
+// startDir is read at the start, because a Go test may leave it later.
+var startDir, _ = os.Getwd()
+
+// StartProject returns the project in which this process has started.
+var StartProject = sync.OnceValue(func() *Project { return ProjectOf([]string{startDir}) })
 
 // ProjectOf searches the projects of some absolute directories, and that of the working directory.
 func ProjectOf(dirs []string) *Project {
