@@ -14,7 +14,7 @@ import (
 
 // imported fails only if it sees the imported data and the behaviour of 3.9, unless it is told to behave.
 func imported(t *testing.T) {
-	w := World{Clients: 2, Duration: 3 * time.Second, ZooKeeper: "3.9", Import: "data"}
+	w := World{Clients: 2, Duration: 3 * time.Second, ZooKeeper: "3.9", Import: "data", ImportLog: os.Getenv("ZOOTEST_LOG")}
 	Hunt(t, w, func(p *Process) {
 		c, _, err := zk.Connect(p.Servers(), 4*time.Second, zk.WithDialer(p.Dial), zk.WithLogger(p))
 		if err != nil {
@@ -55,6 +55,11 @@ func TestAHuntFromImportedDataReplays(t *testing.T) {
 	require.True(t, passed, output)
 
 	require.NoError(t, os.Remove(filepath.Join(dir, "data/version-2/log.1")))
+	passed, output = victim(t, dir, "^Imported$", plan)
+	require.False(t, passed)
+	require.Contains(t, output, "has no transaction log")
+
+	t.Setenv("ZOOTEST_LOG", "none")
 	passed, output = victim(t, dir, "^Imported$", plan)
 	require.False(t, passed)
 	require.Contains(t, output, "restore that data")
