@@ -12,11 +12,11 @@ type Transfer struct {
 }
 
 // The thread of TransferAsTracer shares all with its caller, which waits as in vfork. A debugger of this process does not follow it.
-//
-//lint:ignore U1000 only the assembly code uses them
 const (
+	//lint:ignore U1000 only the assembly code uses it
 	tracerFlags = syscall.CLONE_VM | syscall.CLONE_FS | syscall.CLONE_FILES | syscall.CLONE_SIGHAND | syscall.CLONE_THREAD |
 		syscall.CLONE_VFORK | syscall.CLONE_UNTRACED
+	//lint:ignore U1000 only the assembly code uses it
 	ptraceSeize = 0x4206
 )
 
