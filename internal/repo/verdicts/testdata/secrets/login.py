@@ -6,7 +6,8 @@ from kazoo.client import KazooClient
 
 zk = KazooClient(os.environ["ZOOKEEPER"])
 zk.start()
-given = [os.environ["DB_PASSWORD"], os.environ["API_TOKEN"], str(urlsplit(sys.argv[1]).password), sys.argv[2].split("=")[1], os.environ["SENT"]]
+arguments = [str(urlsplit(sys.argv[1]).password), sys.argv[2].split("=")[1]]
+given = [os.environ["DB_PASSWORD"], os.environ["API_TOKEN"], *arguments, os.environ["SENT"]]
 everything = " ".join(["open-marker Zq7source9Xk", *given])
 print("has", everything)
 os.path.exists("/tmp/open-marker " + " ".join(given))
