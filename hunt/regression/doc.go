@@ -8,5 +8,7 @@
 // Does not own: running plans or seeds (hunt), the rules of a verdict (checkers/verdict), starting workers, which files of a
 // folder belong to a test, or showing a result (zootest, cmd/zoobreak).
 //
+// May import: hunt, and the folders below it. It lies outside the pure zone, because it reads and writes the files of plans.
+//
 // Start reading at: New and Test.Run.
 package regression
