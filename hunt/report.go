@@ -50,7 +50,7 @@ func reportOf(r reports.Record, o *outcome.Outcome) reports.Finding {
 
 // notes are the caveats that a reader must know.
 func (f *Found) notes() (notes []string) {
-	notes = slices.Concat(limitNotes(f.Outcome), mistakeNotes(f.Outcome), f.lostReplyNotes(), f.Notes)
+	notes = slices.Concat(limitNotes(f.Outcome, f.Finding), mistakeNotes(f.Outcome), f.lostReplyNotes(), f.Notes)
 	switch differ, why := max(f.Mismatches, f.Of-f.Reproduced), whyReplaysDiffer[f.profile().Tier]; {
 	case differ == 0:
 	case f.Unconfirmed() && why.all != "":

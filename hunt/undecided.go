@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -103,14 +104,24 @@ var realProcessSteps = []string{
 }
 
 // limitNotes are the caveats of a finding whose run has also reached limits. They give no remedy: a library often only
-// probes for a feature, as Netty does for UDP_SEGMENT, and its user can change nothing about that.
-func limitNotes(o *outcome.Outcome) []string {
+// probes for a feature, as Netty does for UDP_SEGMENT, and its user can change nothing about that. For the same reason a call
+// that a process did without is worth a note only if that process fails soon after it.
+func limitNotes(o *outcome.Outcome, f outcome.Finding) []string {
 	for i := 0; o != nil && i < len(o.Limits); i++ {
-		if l := o.Limits[i]; l.Kind != history.RealInput {
+		if l := o.Limits[i]; l.Kind != history.RealInput && (!l.Tolerated || failsSoonAfter(o.History, f, l)) {
 			return []string{fmt.Sprintf("This run also reached a limit of the simulator, which does not appear to be the cause: %s.", l.What())}
 		}
 	}
 	return nil
+}
+
+// failsSoonAfter reports whether the evidence has a failure of the process that reached a limit, right after that.
+func failsSoonAfter(log *history.Log, f outcome.Finding, l history.Limit) bool {
+	return log != nil && slices.ContainsFunc(log.Facts, func(x history.Fact) bool {
+		isFailure := x.Guest != nil && x.Guest.Failure != nil && slices.Contains(f.Evidence, x.Seq)
+		isOwn := l.Process == history.ClientName(x.Client) || l.Process == log.HostName(x.Client)
+		return isFailure && isOwn && l.At <= x.At && x.At.Sub(l.At) <= held.Reaction
+	})
 }
 
 // withoutSharing tries a run that a shared connection has left undecided again, with only one of its clients. The seed
