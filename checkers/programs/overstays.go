@@ -61,7 +61,12 @@ func (x *run) showWorst(r *checkers.Result, all []contradiction) {
 	if c.Hold.Election {
 		rule, holds, ends, begins = LeaderNotified, "leads", "not-leading", "leading"
 	}
-	c.rule, c.text = rule, fmt.Sprintf("at %s %s still %s %s, although %s", due, who(x, c.Client), holds, c.Hold.Name, c.text)
+	claim := fmt.Sprintf("at %s %s still %s %s", due, who(x, c.Client), holds, c.Hold.Name)
+	if rival := x.Replacement(c.Hold); rival != nil && rival.EndAt < due { // by then the holder may be the only one again
+		overlap := rival.EndAt.Sub(rival.At).Round(time.Microsecond)
+		claim = fmt.Sprintf("%s %s %s beside %s for %s, and goes on", who(x, c.Client), holds, c.Hold.Name, who(x, rival.Client), overlap)
+	}
+	c.rule, c.text = rule, claim+", although "+c.text
 	if c.Deadline.Signal == excuses.Silence {
 		c.advice = fmt.Sprintf(". If it pauses while SUSPENDED, declare %s at the pause and %s after it; if it is fenced, declare its token", ends, begins)
 	}
