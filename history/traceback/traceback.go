@@ -19,16 +19,21 @@ const module = "github.com/zoobreak/zoobreak/"
 var harness = []string{"sim", "scenarios", "hunt", "zootest", "internal", "cmd", "clock/kernel", "checkers", "workloads/workload"}
 
 var (
-	header   = regexp.MustCompile(`(?m)^goroutine \d+ .*:$`)
-	position = regexp.MustCompile(`^\t(.*):(\d+)( .*)?$`)
+	header     = regexp.MustCompile(`(?m)^goroutine \d+ .*:$`)
+	firstFrame = regexp.MustCompile(`(?m)^runtime/debug\.Stack\(\)$`)
+	position   = regexp.MustCompile(`^\t(.*):(\d+)( .*)?$`)
 )
 
 // Parse splits a text into what precedes its first goroutine, and the frames of that goroutine from the panic outwards.
 // The frames that handle the panic are left out, and so are the addresses and directories that differ between machines.
+// A panic that was passed on with the stack of its origin, as singleflight does it, has that stack.
 func Parse(text string) (message string, stack []history.Site) {
 	at := header.FindStringIndex(text)
 	if at == nil {
 		return strings.TrimSpace(text), nil
+	}
+	if quoted := firstFrame.FindStringIndex(text[:at[0]]); quoted != nil {
+		at = []int{quoted[0], quoted[0]}
 	}
 	goroutine, _, _ := strings.Cut(text[at[1]:], "\n\n")
 	lines := strings.Split(goroutine, "\n")

@@ -48,3 +48,17 @@ main.main()
 	require.Equal(t, "out of memory", message)
 	require.Empty(t, stack)
 }
+
+func TestAPanicThatWasPassedOnHasTheStackOfItsOrigin(t *testing.T) {
+	var passed string
+	func() {
+		defer func() {
+			_, frames, _ := strings.Cut(string(debug.Stack()), "\n")
+			passed = fmt.Sprintf("%v\n\n%s", recover(), frames)
+		}()
+		t.Log(strings.Repeat("a", -len(t.Name())))
+	}()
+	message, stack := Parse(passed + "\n" + string(debug.Stack()))
+	require.Equal(t, "strings: negative Repeat count", message)
+	require.Equal(t, "strings.Repeat", stack[0].Function)
+}
