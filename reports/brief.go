@@ -28,12 +28,12 @@ func Brief(w io.Writer, f Finding) error {
 	var b strings.Builder
 	t := tell(f)
 	b.WriteString(f.Heading() + "\n" + indented(t.briefLead(f), 2))
-	detail, room := abridged(f.Finding.Detail, briefLines), briefSteps
+	detail, room := abridged(f.Finding.Detail, briefLines), t.room()
 	if lines := strings.SplitAfter(detail, "\n"); f.Finding.Property != nil && len(lines) > briefNodes+1 { // what changed comes first
 		detail = strings.Join(lines[:briefNodes], "") + "  ..."
 	}
 	if f.Finding.NoticedAt != nil { // the two stacks of a data race say more than any step
-		detail, room = f.Finding.Detail, briefFaults
+		detail, room = f.Finding.Detail, briefFaults+room-briefSteps
 	}
 	b.WriteString(indented(detail, 2) + f.Transactions(2))
 	rows := t.brief(f, room, briefWords-len(strings.Fields(b.String())))
@@ -59,6 +59,17 @@ func (f Finding) briefOrigin() string {
 	return origin + ": " + f.Confirmed() + "."
 }
 
+// room is how many steps one screen has. The faults beyond their share take no room from other steps.
+func (t timeline) room() int {
+	faults := 0
+	for _, e := range t.events {
+		if e.rank == chiefFault {
+			faults++
+		}
+	}
+	return briefSteps + max(0, faults-briefFaults)
+}
+
 // brief returns the rows of the steps that matter most: the evidence and the chief faults, and others while words are left.
 // Where no step points into the user's code, or a disk has lost data, the steps are all that a reader has, so they fill the room.
 func (t timeline) brief(f Finding, room, words int) (rows []row) {
@@ -66,7 +77,7 @@ func (t timeline) brief(f Finding, room, words int) (rows []row) {
 	fillsRoom := !f.hasSites() || slices.ContainsFunc(t.events, func(e event) bool { return e.diskLoss })
 	for _, i := range t.chief(room) {
 		e, most := t.events[i], briefBlock
-		if e.rank <= stuck {
+		if e.rank <= course {
 			most = briefLines
 		} else if e.entry != nil {
 			most = briefLogged
@@ -94,7 +105,7 @@ func (t timeline) brief(f Finding, room, words int) (rows []row) {
 }
 
 // isNeeded reports whether a story makes no sense without the event. An expiry is often all that a fault has done.
-func (e event) isNeeded() bool { return e.rank <= stuck || e.expiry && e.rank <= direct }
+func (e event) isNeeded() bool { return e.rank <= course || e.expiry && e.rank <= direct }
 
 // briefRow lets the beginning of a fault stand for its end and its number, and shortens the call site.
 func (e event) briefRow(r row, a *recorded.Annotations) row {

@@ -112,10 +112,11 @@ func (t timeline) leadText(f Finding, brief bool) string {
 		b.WriteString(opening + "why " + log.HostName(end.Client) + " ended at " + end.At.String() + ", before it had connected.\n")
 		opening = "Then at "
 	}
+	b.WriteString(t.unconnected)
 	var shown []recorded.Line
 	for _, l := range t.cause.Leads {
 		calls := culpritCalls(log.Annotations, l)
-		if !t.blames || len(calls) == 0 || slices.Contains(shown, calls[0]) {
+		if !t.blames || !l.Sign.IsEvidence() || len(calls) == 0 || slices.Contains(shown, calls[0]) {
 			continue
 		}
 		if brief && len(shown) > 0 {
@@ -130,7 +131,7 @@ func (t timeline) leadText(f Finding, brief bool) string {
 		if l.Process != 0 {
 			b.WriteString(", in " + log.HostName(l.Process))
 		}
-		b.WriteString(".\n" + indented(reasonText(log, l), 2))
+		b.WriteString(".\n" + indented(f.shortened(reasonText(log, l)), 2))
 		if l.Request != nil && log.Annotations.LibraryOf(l.Request.Call) != nil {
 			b.WriteString("  It was sent by " + callsText(tellingCalls(log.Annotations.LibraryOf(l.Request.Call))) + ".\n")
 		}

@@ -23,7 +23,7 @@ func (n *narrator) delays() (events []event) {
 	all := slices.DeleteFunc(held.DelaysOf(n.log), func(f *history.Fact) bool { return f.Seq > n.to })
 	for _, f := range all[max(0, len(all)-shownDelays):] {
 		d := f.Guest.Delay
-		e := event{pos: f.Seq, rank: stuck, Step: Step{At: f.At, Who: "fault", Actor: actor.Actor{Kind: actor.Faults}, Fault: true, Nth: 1}}
+		e := event{pos: f.Seq, rank: course, Step: Step{At: f.At, Who: "fault", Actor: actor.Actor{Kind: actor.Faults}, Fault: true, Nth: 1}}
 		e.Text = fmt.Sprintf("begins: %s of %s waits %v %s (slowthread)", delayedName(d.Thread), n.log.HostName(d.Process), d.For, momentText(d.Thread))
 		var lines []string
 		if len(d.Thread.Lines) > 0 {

@@ -10,9 +10,10 @@ import (
 // Names, paths and messages come from the program under test. None of them may leave
 // its line, move the cursor of a terminal, open a tag, or become syntax of a diagram.
 
-// maxName bounds one name inside a sentence, maxLine one rendered line, in bytes.
+// maxName and maxPath bound one name inside a sentence, maxLine one rendered line, in bytes.
 const (
 	maxName = 120
+	maxPath = 1000
 	maxLine = 600
 )
 

@@ -24,7 +24,9 @@ func Events(f Finding) []Step {
 		t.fact(&t.log.Facts[i])
 	}
 	slices.SortStableFunc(t.steps, func(a, b Step) int { return cmp.Compare(a.Pos, b.Pos) })
+	names := shortNames(t.log)
 	for i, s := range t.steps {
+		s.Text = names.Replace(s.Text)
 		t.steps[i] = t.words.named(s)
 	}
 	number(t.steps)

@@ -83,7 +83,7 @@ func (f Finding) heading() string {
 	if f.violatesNothing() {
 		return fmt.Sprintf("No violation found [%s]: %s", f.Kind(), f.Finding.Message)
 	}
-	return fmt.Sprintf("%s: %s", f.Label(), f.Finding.Message)
+	return fmt.Sprintf("%s: %s", f.Label(), f.shortened(f.Finding.Message+f.firstCause()))
 }
 
 // Label names the violated rule by its title and id, with the class of the finding:

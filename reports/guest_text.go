@@ -2,7 +2,6 @@ package reports
 
 import (
 	"fmt"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
@@ -63,7 +62,7 @@ func detailText(f *history.Fact, path string) string {
 	case history.DeclaredData:
 		return fmt.Sprintf("sees %s as %s", path, contentText(g))
 	case history.DeclaredChildren:
-		return fmt.Sprintf("sees the children of %s as [%s]", path, name(strings.Join(g.Children, " ")))
+		return fmt.Sprintf("sees the children of %s as [%s]", path, listed(g.Children, " ", 0))
 	case history.TestFailed:
 		if g.Since < f.At {
 			return fmt.Sprintf("fails an assertion (after %s)", g.Since)

@@ -13,6 +13,7 @@ import (
 // last happened to that.
 var reasons = map[cause.Sign]string{
 	cause.Broke:          "The condition stopped holding with its REQUEST.",
+	cause.Overwrote:      "The result of its REQUEST replaced a newer view: CHANGE in between.",
 	cause.Lost:           "Its REQUEST got no reply.",
 	cause.Raced:          "Another process acted just before its REQUEST arrived.",
 	cause.WatchLost:      "The watch of its REQUEST ended with its session. It has not seen that CHANGE.",

@@ -44,7 +44,7 @@ func (t timeline) briefLeadsWay(f Finding) []recorded.Line {
 		return nil
 	}
 	a := f.Outcome.History.Annotations
-	first := slices.IndexFunc(t.cause.Leads, func(l cause.Lead) bool { return len(culpritCalls(a, l)) > 0 })
+	first := slices.IndexFunc(t.cause.Leads, func(l cause.Lead) bool { return l.Sign.IsEvidence() && len(culpritCalls(a, l)) > 0 })
 	if first < 0 || t.cause.Leads[first].Request == nil {
 		return nil
 	}

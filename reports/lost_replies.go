@@ -19,7 +19,7 @@ func (n *narrator) lostReplies() (events []event) {
 		if f.Seq > n.to || f.Kind != factkind.ReplyLost && f.Kind != factkind.WriteRepeated && f.Kind != factkind.NotResumed {
 			continue
 		}
-		e := event{pos: f.Seq, rank: stuck, Step: Step{At: f.At, Who: ClientName(f.Client), Actor: actor.Process(f.Client), Text: lostReplyText(f)}}
+		e := event{pos: f.Seq, rank: course, Step: Step{At: f.At, Who: ClientName(f.Client), Actor: actor.Process(f.Client), Text: lostReplyText(f)}}
 		switch lines := writeOf(f).Lines; {
 		case len(lines) == 0:
 		case slices.Equal(lines, shown):

@@ -57,6 +57,7 @@ type narrator struct {
 	servers    bool            // what happened to the servers matters
 	explaining []*history.Op   // see explainingCalls
 	cause      cause.Cause     // see investigate
+	subject    string          // see findSubject
 
 	dumps        []*history.Fact // the stacks that real processes have printed, and their connections
 	entries      []*output.Entry // see readOutput

@@ -23,7 +23,8 @@ func (n *narrator) seeksCause() bool {
 // part in its failure, so those keep only their rank.
 func (n *narrator) withCauses(events []event, property *recorded.Violation) []event {
 	for _, s := range n.cause.Steps {
-		if s.Rank >= len(causeRanks) {
+		isOtherOperation := n.topic == aboutWorkload && s.Op != nil && s.Op.Kind == history.Operation && !n.evidence[s.Op.Call]
+		if s.Rank >= len(causeRanks) || isOtherOperation {
 			continue
 		}
 		e := n.causeEvent(s)
@@ -78,7 +79,7 @@ func rankOfHit(hit, involved []int) rank {
 func (n *narrator) violation(f outcome.Finding) cause.Violation {
 	v := cause.Violation{Facts: n.proof, Until: n.to, At: n.endOfStory(), Calls: n.peerCalls, Clients: slices.Sorted(maps.Keys(n.clients))}
 	v.Stalled, v.Named, v.Complaints = n.isStall(), n.opAt(f.Cause), n.loggedFailures()
-	v.Hangs = slices.ContainsFunc(n.proof, isHang)
+	v.Hangs, v.Subject = slices.ContainsFunc(n.proof, isHang), n.subject
 	for i := range n.log.Ops {
 		if op := &n.log.Ops[i]; n.evidence[op.Call] {
 			v.Ops = append(v.Ops, op)
@@ -128,8 +129,8 @@ func (n *narrator) causeEvent(s cause.Step) (e event) {
 		e = n.requestEvent(s)
 	}
 	e.rank = causeRanks[s.Rank]
-	if s.OfLead {
-		e.rank = stuck
+	if s.Needed {
+		e.rank = course
 	}
 	return e
 }

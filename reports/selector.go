@@ -16,7 +16,7 @@ type rank int
 const (
 	proof      rank = iota // the evidence and its cause
 	chiefFault             // only withShares gives this rank
-	stuck                  // what the leads of a stall are about, turning points, and the stacks of a real process that hangs
+	course                 // what happened to the subject, what the leads of a stall are about, turning points, and the stacks of a hang
 	decisive               // a lost reply, session or connection, and the calls that led to the violation
 	direct                 // one step away from those
 	indirect               // two steps
@@ -46,6 +46,8 @@ const (
 const (
 	briefEvidence = 5
 	briefFaults   = 3
+	// fewFaults is the most that a plan has after shrinking. Each is then likely to be needed, so all are shown.
+	fewFaults = 8
 )
 
 // length is that of the timeline in Text.
@@ -78,16 +80,19 @@ func (n *narrator) ranked(events []event) []event {
 	return events
 }
 
-// withShares promotes the first faults of a sorted list, and demotes the middle of long evidence: its beginning and its end
+// withShares promotes the first faults of a sorted list, or all of a few, and demotes the middle of long evidence: its beginning and its end
 // say more.
 func withShares(events []event) {
 	var evidence []*event
-	faults := 0
+	faults, share := 0, briefFaults
+	if len(slices.DeleteFunc(slices.Clone(events), func(e event) bool { return !e.beginsFault() })) <= fewFaults {
+		share = fewFaults
+	}
 	for i := range events {
 		switch e := &events[i]; {
 		case e.Contradiction || e.Remark == causeMark:
 			evidence = append(evidence, e)
-		case e.Fault && e.Nth > 0 && e.rank < aside && faults < briefFaults:
+		case e.beginsFault() && faults < share:
 			e.rank = chiefFault
 			faults++
 		case e.Fault && e.Nth > 0:
@@ -101,6 +106,9 @@ func withShares(events []event) {
 		}
 	}
 }
+
+// beginsFault is false for a fault that is known to have had no effect.
+func (e *event) beginsFault() bool { return e.Fault && e.Nth > 0 && e.rank < aside }
 
 // cut returns at most so many of the ranked events, up to a rank, in the order in which they happened.
 func cut(ranked []event, most int, worst rank) []event {

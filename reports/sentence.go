@@ -19,8 +19,13 @@ const long = 100 * time.Millisecond
 // ClientName is history.ClientName: "client A" for 1.
 func ClientName(n int) string { return history.ClientName(n) }
 
-// name bounds a name that the program under test chose.
-func name(s string) string { return clip(s, maxName) }
+// name bounds a name that the program under test chose. A path may be longer, because shortNames cuts it where it is like others.
+func name(s string) string {
+	if strings.HasPrefix(s, "/") && !strings.Contains(s, " ") {
+		return clip(s, maxPath)
+	}
+	return clip(s, maxName)
+}
 
 // opRank is that of an operation of a client that the finding is about.
 func opRank(op *history.Op) rank {

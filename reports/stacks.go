@@ -31,7 +31,7 @@ func (n *narrator) printedStacks() (events []event) {
 		if len(events) > 0 && strings.HasPrefix(events[len(events)-1].Sentence(), s.Sentence()) {
 			s.Text += ", in another process"
 		}
-		e := event{pos: f.Seq, rank: stuck, Step: s}
+		e := event{pos: f.Seq, rank: course, Step: s}
 		if isRoutine := outage && isIdleDump(f); !isDeadlock(f) && (isRoutine || slices.ContainsFunc(n.dumps, isDeadlock)) {
 			e.rank = context
 		}

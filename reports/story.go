@@ -105,6 +105,8 @@ type timeline struct {
 	leftOut int  // how many found no room
 	blames  bool // see narrator.blames
 	cause   cause.Cause
+
+	unconnected string // see narrator.neverConnected
 }
 
 func tell(f Finding) timeline {
@@ -115,14 +117,14 @@ func tell(f Finding) timeline {
 	n := newNarrator(f)
 	all := n.ranked(n.offers(f))
 	kept := cut(all, n.length(), remote)
-	return timeline{f.markExcused(n.finished(kept)), len(all) - len(kept), n.blames(), n.cause}
+	return timeline{f.markExcused(n.finished(kept)), len(all) - len(kept), n.blames(), n.cause, n.neverConnected(f)}
 }
 
 func (t timeline) steps() (steps []Step) {
 	for _, e := range t.events {
 		steps = append(steps, e.Step)
 	}
-	for _, i := range t.chief(briefSteps) {
+	for _, i := range t.chief(t.room()) {
 		steps[i].Chief = true
 	}
 	number(steps)
@@ -142,6 +144,7 @@ func (f Finding) markExcused(events []event) []event {
 // finished completes the steps of the events that were chosen.
 func (n *narrator) finished(events []event) []event {
 	n.causesFirst(events)
+	names := shortNames(n.log)
 	for i := range events {
 		e := &events[i]
 		if e.op != nil {
@@ -157,6 +160,7 @@ func (n *narrator) finished(events []event) []event {
 			e.overdue, e.expiry = isDeadline(f), f.Kind == history.SessionExpired || f.Kind == history.SessionClosing
 		}
 		e.Step = n.words.named(e.Step)
+		e.Text = names.Replace(e.Text)
 	}
 	return events
 }
@@ -169,6 +173,7 @@ func (n *narrator) investigate(f Finding) {
 		n.readTraffic(f)
 		n.carrier = n.lastCarrier()
 	}
+	n.subject = n.findSubject(f.Finding)
 	if n.carrier != nil {
 		n.clients = map[int]bool{n.carrier.From.Process: true}
 	}
@@ -193,12 +198,12 @@ func (n *narrator) offers(f Finding) []event {
 	case n.seeksCause():
 		events = n.withCauses(events, f.Finding.Property)
 	}
-	events = merged(events, n.namedCause(f.Finding.Cause), n.stallLines(), n.lastNews(), n.failureLines(), n.delays(), n.lostReplies())
+	events = merged(events, n.namedCause(f.Finding.Cause), n.mentions(), n.stallLines(), n.lastNews(), n.failureLines(), n.delays(), n.lostReplies())
 	events = n.withOutput(n.foldRepeats(n.withoutBookkeeping(events)))
 	if n.followsTraffic() {
 		events = n.withTraffic(events)
 	}
-	events = n.withUnprintedCrash(events, f)
+	events = n.withUnprintedCrash(n.aroundSubject(events), f)
 	return n.markLoss(n.withDataFaultsFirst(merged(events, n.turningPoints(events))), f)
 }
 

@@ -9,12 +9,14 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/net/capture"
 	"github.com/zoobreak/zoobreak/net/pcapng"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
+	"github.com/zoobreak/zoobreak/reports/internal/cause"
 	"github.com/zoobreak/zoobreak/reports/internal/chain"
 )
 
@@ -96,6 +98,9 @@ func (n *narrator) anchors() (all []chain.Anchor) {
 			continue
 		}
 		a := chain.Anchor{Process: op.Client, From: op.CallAt, Until: op.ReturnAt, Value: opname.Written(op)}
+		if op.Kind == edn.RegisterRead {
+			a.Read = op.Text
+		}
 		a.Alone = len(n.transactions) > 0 || op.Kind == history.Probe // a cycle names its conflicts, and an outage has none
 		if op.Return == 0 {
 			a.Until = clock.Never
@@ -136,14 +141,11 @@ func (n *narrator) startBefore(process int, pos uint64) (at clock.Instant) {
 func (n *narrator) chainEvents() (events []event) {
 	for i, l := range chain.Follow(n.calls, append(n.anchors(), n.itemAnchors()...)) {
 		e := n.callEvent(l.Call, l.InReply)
-		e.Remark = linkRemark(l)
-		if i < maxChain {
-			e.rank = decisive
-		}
+		e.Remark, e.rank = linkRemark(l), n.linkRank(i, l)
 		switch {
 		case l.Reason == chain.Nearby || e.pos > n.to:
 			e.rank = folded
-		case l.Value != "" && !l.InReply:
+		case l.Value != "" && !l.InReply && !n.reappears(l):
 			e.Block = n.diskAfter(l.Call)
 		case l.Reason == chain.Own:
 			e.Block = n.silentPeers(l.Call)
@@ -153,10 +155,20 @@ func (n *narrator) chainEvents() (events []event) {
 	return events
 }
 
+// reappears reports whether a server returned the value of a call after its next stop. Its disk has then kept that.
+func (n *narrator) reappears(l *chain.Link) bool {
+	stop := n.stopAfter(l.To.Process, l.Request.Arrived)
+	return l.Decoded && stop != nil && slices.ContainsFunc(n.calls, func(c *protocol.Call) bool {
+		return c.To == l.To && c.Reply != nil && c.Reply.Sent > stop.At && cause.HasWord(c.Reply.Text, l.Value)
+	})
+}
+
 func linkRemark(l *chain.Link) string {
 	switch {
 	case l.Value != "":
 		return "contains " + name(l.Value)
+	case l.Removes:
+		return "may remove " + name(l.Of)
 	case l.Object.Value != "":
 		return "also touches that row of " + name(l.Object.Name)
 	case l.Object.Name != "":

@@ -3,6 +3,7 @@ package reports
 import (
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
@@ -30,9 +31,9 @@ func (n *narrator) turningPoints(told []event) (events []event) {
 		}
 	}
 	for _, h := range tail(holds, maxProtagonists) {
-		events = append(events, n.takeover(h)...)
+		events = slices.Concat(events, n.takeover(h), n.endOfOverlap(h))
 	}
-	return withRank(stuck, events)
+	return withRank(course, events)
 }
 
 func (n *narrator) protagonists() []int {
@@ -108,7 +109,7 @@ func (n *narrator) takeover(h *held.Hold) []event {
 	rival, lost := n.index.Replacement(h), n.index.Basis(h)
 	switch {
 	case rival != nil && rival.Election:
-		e = n.factEvent(n.factAt(rival.Evidence), stuck)
+		e = n.factEvent(n.factAt(rival.Evidence), course)
 	case rival != nil:
 		e = n.logLine(rival.Acquire)
 	case lost == nil || lost.Deleted > h.Until:
@@ -123,6 +124,17 @@ func (n *narrator) takeover(h *held.Hold) []event {
 		e = n.logLine(create)
 	}
 	e.blameless = true
+	return []event{e}
+}
+
+// endOfOverlap returns the release of the rival that replaced the holder of a lock, if the rival is the first to let go.
+func (n *narrator) endOfOverlap(h *held.Hold) []event {
+	rival := n.index.Replacement(h)
+	if rival == nil || rival.Release == nil || rival.Until >= h.Until {
+		return nil
+	}
+	e := n.logLine(rival.Release)
+	e.blameless, e.Remark = true, "both have held it for "+rival.EndAt.Sub(rival.At).Round(time.Microsecond).String()
 	return []event{e}
 }
 

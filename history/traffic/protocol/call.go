@@ -39,6 +39,8 @@ type Meaning struct {
 	Failed  bool // the reply has an error; of HTTP, one of the server
 	Ping    bool // it is Redis's PING, which is Routine but no part of a login
 	Answer  Answer
+	// Replaces says that a write of Redis can remove values from its keys without naming them.
+	Replaces bool
 }
 
 // Answer is what a reply says about its request as a whole.

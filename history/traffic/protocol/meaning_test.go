@@ -65,6 +65,7 @@ func TestWhatARedisCommandTouches(t *testing.T) {
 		"XINFO GROUPS k":       {Effect: Reads, Objects: k},
 		"BLMPOP 5 2 k l LEFT":  {Effect: Writes, Objects: both},
 		"ZUNIONSTORE k 1 l":    {Effect: Writes, Objects: both},
+		"DEL k l":              {Effect: Writes, Objects: both, Replaces: true},
 		"SCAN 0":               {Effect: Reads},
 	} {
 		assert.Equal(t, want, Calls(dialogue(1000, redisRequests(command)))[0].Meaning, command)

@@ -19,13 +19,15 @@ var (
 		SUBSTR SUNION TOUCH TTL TYPE VCARD VDIM VEMB VGETATTR VINFO VISMEMBER VLINKS VRANDMEMBER VSIM WATCH
 		XINFO XLEN XPENDING XRANGE XREAD XREVRANGE ZCARD ZCOUNT ZDIFF ZINTER ZINTERCARD ZLEXCOUNT ZMSCORE ZRANDMEMBER
 		ZRANGE ZRANGEBYLEX ZRANGEBYSCORE ZRANK ZREVRANGE ZREVRANGEBYLEX ZREVRANGEBYSCORE ZREVRANK ZSCAN ZSCORE ZUNION`)
+	// redisReplacing are the writes that set Meaning.Replaces.
+	redisReplacing = strings.Fields("DEL GETDEL GETSET LTRIM MSET PSETEX RENAME SET SETEX UNLINK XTRIM ZREMRANGEBYRANK ZREMRANGEBYSCORE")
 	// moduleReads follow the name of a module, as in JSON.GET.
 	moduleReads = strings.Fields(`AGGREGATE ARRINDEX ARRLEN CARD COUNT EXISTS GET INFO LIST MEXISTS MGET MRANGE MREVRANGE
 		OBJKEYS OBJLEN RANGE REVRANGE SEARCH STRLEN TYPE`)
 )
 
 func redisMeaning(command string, args []string) Meaning {
-	m := Meaning{Effect: Writes}
+	m := Meaning{Effect: Writes, Replaces: slices.Contains(redisReplacing, command)}
 	_, ofModule, _ := strings.Cut(command, ".")
 	switch {
 	case slices.Contains(redisRoutine, command):

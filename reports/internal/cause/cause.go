@@ -32,6 +32,8 @@ type Violation struct {
 	// Reads are what a property that does not hold has read.
 	Reads []recorded.NodeRead
 	Onset *recorded.Onset // of that property; may be nil
+	// Subject is the id of the job, value or item that it is about, or "".
+	Subject string
 	// Named is the request that a checker takes for the cause; may be nil.
 	Named *history.Op
 	// Complaints are the lines in which programs themselves have logged a failure.
@@ -55,8 +57,8 @@ type Step struct {
 	Commit *held.Transaction
 	// LateCommit is that of a write which was sent before the violation, and changed the tree only after it.
 	LateCommit *held.Transaction
-	// OfLead marks, in a stall, the request, sleep or end of a session that a lead is about.
-	OfLead bool
+	// Needed marks the course of an item or a view, and the request, sleep or end of a session that a lead is about.
+	Needed bool
 	// Suspect marks, in a stall, the sleep of a goroutine that made the request of the first lead, or the evidence.
 	Suspect bool
 	// Overtaken says of a read that a chosen change came after it, and before its reply.
@@ -127,6 +129,8 @@ func Choose(x *held.Index, v Violation) Cause {
 	c.addDecisions(anchors)
 	c.addWriters()
 	c.addOnset()
+	c.addCourse()
+	c.addViews()
 	c.addReaders()
 	c.addListedChildren()
 	c.addMentions(anchors)
@@ -140,6 +144,7 @@ func Choose(x *held.Index, v Violation) Cause {
 		for _, l := range candidates {
 			c.follow(l)
 		}
+		c.addBlockedThread(candidates)
 		c.demoteFollowers(c.processes())
 	}
 	for _, p := range c.processes() {

@@ -18,6 +18,7 @@ const (
 	Named          Sign = iota + 1 // a checker takes it for the cause
 	Broke                          // with it a condition stopped holding, and the programs went on from a wrong value
 	TaskDied                       // none: an exception ended a task of an executor
+	Overwrote                      // its result became the view after a later read's had
 	Lost                           // it got no reply, because a fault was aimed at it or it names the stuck item
 	Raced                          // a fault delayed it while a rival acted
 	WatchLost                      // its watch ended with the session, and the process has missed a change since
@@ -47,6 +48,9 @@ const (
 // IsStrong reports whether a sign says more than where the process of the evidence waits.
 func (s Sign) IsStrong() bool { return s != 0 && s <= Interrupted }
 
+// IsEvidence reports whether a sign is reason enough to send a reader to its line. Correct code leaves the others as often.
+func (s Sign) IsEvidence() bool { return s < Outdated }
+
 // Lead is a place in the program that may be to blame for a stall. Any field but Sign may be zero.
 type Lead struct {
 	Sign    Sign
@@ -70,7 +74,7 @@ const maxLeads = 3
 
 // findLeads returns those that the run has, the strongest first. Among equals, the process with the better rank comes first.
 func (c *chooser) findLeads() []Lead {
-	all := slices.Concat(c.aimedLosses(), c.taskErrors(), c.itemLeads(), c.noticedChanges())
+	all := slices.Concat(c.aimedLosses(), c.taskErrors(), c.overwrittenViews(), c.itemLeads(), c.noticedChanges())
 	if c.Named != nil {
 		all = append(all, c.leadTo(Named, c.Named))
 	}
@@ -126,16 +130,16 @@ func (c *chooser) follow(l Lead) {
 	rank := min(len(c.leads), 1)
 	if l.Request != nil && l.Sign != Omitted {
 		l.Wait = c.waitAfter(l.Request)
-		c.add(Event{Op: l.Request}, rank).OfLead = true
+		c.add(Event{Op: l.Request}, rank).Needed = true
 	}
 	if l.Request == nil && l.Wait != nil {
-		c.add(Event{Sleep: l.Wait}, rank).OfLead = true
+		c.add(Event{Sleep: l.Wait}, rank).Needed = true
 	}
 	if l.Event != nil {
 		c.add(Event{Fact: l.Event}, rank)
 	}
 	if l.Session != nil {
-		c.addSessionEnd(l.Session, rank).OfLead = true
+		c.addSessionEnd(l.Session, rank).Needed = true
 	}
 	if i := slices.IndexFunc(c.tree.changes, func(x change) bool { return x.Fact == l.Change }); i >= 0 {
 		c.addChange(c.tree.changes[i], rank)

@@ -18,7 +18,7 @@ func (c *chooser) addReturns() (unconnected *history.Fact) {
 		case p.Returned == nil || p.Returned.At >= c.end:
 		case unconnected == nil && c.failedToConnect(p):
 			unconnected = p.Returned
-			c.add(Event{Fact: p.Returned}, 0).OfLead = true
+			c.add(Event{Fact: p.Returned}, 0).Needed = true
 			c.involve(p.Client, 0)
 		case len(c.leads) > 0 && c.leads[0].Process == p.Client:
 			c.add(Event{Fact: p.Returned}, 1)

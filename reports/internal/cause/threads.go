@@ -175,3 +175,18 @@ func (c *chooser) attemptOf(op *history.Op) attempt {
 func (c *chooser) hasFailed(op *history.Op) bool {
 	return op.Status == history.Fail || slices.ContainsFunc(c.partsOf(op), func(p recorded.Part) bool { return p.Error != "" })
 }
+
+// addBlockedThread adds the wait of the first thread that others are waiting for, whether its lead is shown or not: it is blocked,
+// or has been asleep since before the event of its own watch arrived.
+func (c *chooser) addBlockedThread(candidates []Lead) {
+	for _, l := range candidates {
+		wait := l.Wait
+		if l.Event != nil {
+			wait = c.waitAfter(l.Request)
+		}
+		if wait != nil && !wait.Ended && (l.Sign == Blocked || l.Event != nil && wait.From <= l.Event.At) {
+			c.add(Event{Sleep: wait}, 1).Needed = true
+			return
+		}
+	}
+}

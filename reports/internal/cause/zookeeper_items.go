@@ -120,8 +120,8 @@ func (it *item) states() iter.Seq2[string, int] {
 	}
 }
 
-// shortestName is that of an item which lines of output are searched for. A shorter one is in many by chance.
-const shortestName = 3
+// ShortestID is that of an item which lines of output are searched for. A shorter one is in many by chance.
+const ShortestID = 3
 
 // findStuckItem finds the item that has been longest in a state which others have passed. If the evidence names no item, that one
 // becomes what the violation is about.
@@ -148,7 +148,7 @@ func (c *chooser) findStuckItem() {
 // focusOn replaces the nodes of the violation by those of an item, and those that are left below them.
 func (t *tree) focusOn(it *item) {
 	t.nodes = nil
-	if len(it.name) >= shortestName {
+	if len(it.name) >= ShortestID {
 		t.items = []string{it.name}
 	}
 	for i, x := range t.changes {

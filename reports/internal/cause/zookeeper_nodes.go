@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -45,14 +44,13 @@ func (c *chooser) findNodes(anchors []moment) {
 	for _, f := range c.Facts {
 		switch t.addNode(f.Path); {
 		case f.Guest == nil:
-		case f.Guest.Statement != nil:
-			t.addItem(f.Guest.Statement.ID)
-		case isPut(f) || f.Kind == factkind.DeclaredProcessed:
-			t.addItem(f.Guest.Data)
+		case ItemOf(f) != "":
+			t.addItem(ItemOf(f))
 		case f.Kind == history.NodeChanged && c.breaksRule(f):
 			t.names = append(t.names, path.Base(string(f.Path)))
 		}
 	}
+	t.addItem(c.Subject)
 	for _, op := range c.Ops {
 		t.addNode(cmp.Or(op.Path, wire.Path(op.Name)))
 	}
@@ -187,6 +185,7 @@ func (c *chooser) addWriters() {
 			}
 			c.addChange(x, min(cited, 4))
 			c.addBasis(x)
+			c.addLastRight(x)
 		case t.directories[x.Path] && x.Guest.Event == wire.NodeCreated:
 		case slices.Contains(t.nodes, x.Path):
 			if taken[x.Path] == 0 {

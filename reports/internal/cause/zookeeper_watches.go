@@ -81,7 +81,7 @@ func (c *chooser) addLostClaims(s *held.Session, process, rank int) {
 			continue
 		}
 		if op := c.lastRequestOn(n); op != nil {
-			c.add(Event{Op: op}, rank).OfLead = true
+			c.add(Event{Op: op}, rank).Needed = true
 		}
 	}
 }

@@ -17,6 +17,7 @@ type Anchor struct {
 	Alone       bool   // only its own calls are wanted
 	Message     string // what the program said about its failure
 	Value       string // the unique value that an operation writes, if any
+	Read        string // the one that it has read, if any
 }
 
 // Reason is why a call is shown. The lower, the more it explains.
@@ -39,6 +40,8 @@ type Link struct {
 	Object  protocol.Object // on which it conflicts with a call of the anchor
 	Value   string          // that it carries
 	InReply bool            // only the reply has the value
+	Of      string          // the value of the first anchor that it bears on, if that has one
+	Removes bool            // it replaces or deletes the object that had that value last
 }
 
 // How far the search goes.
@@ -56,6 +59,7 @@ const (
 type search struct {
 	calls []*protocol.Call
 	links []*Link
+	of    string // the value of the current anchor
 }
 
 // Follow returns the calls that bear on the anchors, ordered by Reason.
@@ -63,6 +67,7 @@ func Follow(calls []*protocol.Call, anchors []Anchor) []*Link {
 	s := &search{calls: filter(calls, func(c *protocol.Call) bool { return c.Effect != protocol.Routine || c.Failed })}
 	for _, a := range anchors {
 		own := s.own(a)
+		s.of = a.Value
 		family := slices.Clone(own)
 		for _, c := range own {
 			s.add(c, Own)
@@ -74,6 +79,7 @@ func Follow(calls []*protocol.Call, anchors []Anchor) []*Link {
 		} else if !a.Alone {
 			s.findConflicts(family)
 			s.followMention(a)
+			s.findSource(a.Read, own)
 		}
 		for _, c := range last(filter(s.calls, func(c *protocol.Call) bool { return c.Request.Sent <= a.Until }), maxNearby) {
 			s.add(c, Nearby)
@@ -87,7 +93,10 @@ func Follow(calls []*protocol.Call, anchors []Anchor) []*Link {
 func (s *search) add(c *protocol.Call, why Reason) *Link {
 	i := slices.IndexFunc(s.links, func(l *Link) bool { return l.Call == c })
 	if i < 0 {
-		i, s.links = len(s.links), append(s.links, &Link{Call: c, Reason: why})
+		i, s.links = len(s.links), append(s.links, &Link{Call: c, Reason: why, Of: s.of})
+	}
+	if s.links[i].Reason == Nearby && why != Nearby {
+		s.links[i].Of = s.of
 	}
 	s.links[i].Reason = min(s.links[i].Reason, why)
 	return s.links[i]

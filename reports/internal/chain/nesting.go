@@ -46,10 +46,10 @@ func (s *search) parent(c *protocol.Call) *protocol.Call {
 	}
 	var own []string
 	for _, sibling := range s.transaction(c) {
-		own = append(own, identifiers(sibling.Request.Text)...)
+		own = append(own, Identifiers(sibling.Request.Text)...)
 	}
 	shared := func(p *protocol.Call) int {
-		return len(slices.DeleteFunc(identifiers(p.Request.Text), func(word string) bool { return !slices.Contains(own, word) }))
+		return len(slices.DeleteFunc(Identifiers(p.Request.Text), func(word string) bool { return !slices.Contains(own, word) }))
 	}
 	return slices.MinFunc(open, func(a, b *protocol.Call) int { return cmp.Or(shared(b)-shared(a), cmp.Compare(served(a), served(b))) })
 }

@@ -9,15 +9,18 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
 
-// identifiers returns the words of a text that are unlikely to be equal by chance.
-func identifiers(text string) []string {
-	const shortest = 4
+// shortestWord is the length from which a word with a digit is unlikely to be in a message by chance.
+const shortestWord = 4
+
+// Identifiers returns the words of a text that are unlikely to be equal by chance.
+func Identifiers(text string) []string {
 	words := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '-' })
-	return slices.DeleteFunc(words, func(w string) bool { return len(w) < shortest || !strings.ContainsFunc(w, unicode.IsDigit) })
+	return slices.DeleteFunc(words, func(w string) bool { return len(w) < shortestWord || !strings.ContainsFunc(w, unicode.IsDigit) })
 }
 
 // traceable returns the word by which a written value can be followed. If the client has encoded the value, as in base64, that
@@ -30,7 +33,7 @@ func (s *search) traceable(value string, own []*protocol.Call) string {
 	var id string
 	for _, c := range filter(own, func(c *protocol.Call) bool { return c.Effect == protocol.Writes }) {
 		earlier := s.calls[:slices.Index(s.calls, c)]
-		for _, word := range identifiers(c.Request.Text) {
+		for _, word := range Identifiers(c.Request.Text) {
 			hasIt := func(e *protocol.Call) bool { return contains(&e.Request, word) }
 			if len(word) >= shortestID && len(word) > len(id) && !slices.ContainsFunc(earlier, hasIt) {
 				id = word
@@ -46,9 +49,13 @@ func (s *search) followValue(a Anchor) {
 		return served(c) >= a.From && (contains(&c.Request, a.Value) || contains(c.Reply, a.Value))
 	})
 	var distinct []*protocol.Call
-	for _, c := range carriers[:min(len(carriers), maxNearby)] {
-		l := s.add(c, Nearby)
-		l.Value, l.InReply = a.Value, !contains(&c.Request, a.Value)
+	for i, c := range carriers {
+		if i >= maxNearby && i < len(carriers)-maxCarriers {
+			continue
+		}
+		if l := s.add(c, Nearby); l.Value == "" || l.Reason == Nearby { // a call with several values stays with the first
+			l.Value, l.InReply = a.Value, !contains(&c.Request, a.Value)
+		}
 		if !slices.ContainsFunc(distinct, func(d *protocol.Call) bool { return repeats(c, d) }) {
 			distinct = append(distinct, c)
 		}
@@ -57,6 +64,37 @@ func (s *search) followValue(a Anchor) {
 		if i < maxCarriers || i >= len(distinct)-maxCarriers {
 			s.add(c, Carries)
 			s.addSequel(c)
+		}
+	}
+	if len(carriers) > 0 {
+		s.findRemoval(carriers[len(carriers)-1])
+	}
+}
+
+// findRemoval adds the write that next replaced an object of a value's last carrier, with the read that it was based on.
+func (s *search) findRemoval(carrier *protocol.Call) {
+	for _, w := range s.calls {
+		if !w.Replaces || w.Failed || w == carrier || w.To != carrier.To || w.Request.Arrived < carrier.Request.Arrived || w.Request.Arrived == clock.Never {
+			continue
+		}
+		if i := slices.IndexFunc(carrier.Objects, func(o protocol.Object) bool { return slices.Contains(w.Objects, o) }); i >= 0 {
+			s.addRival(w, carrier.Objects[i], Conflicts)
+			s.add(w, Conflicts).Removes = true
+			return
+		}
+	}
+}
+
+// findSource adds the last call by which the server that answered a read had come by its value. It may have cached that since.
+func (s *search) findSource(value string, own []*protocol.Call) {
+	if len(value) < cause.ShortestID || len(own) == 0 {
+		return
+	}
+	read := own[len(own)-1]
+	for _, c := range slices.Backward(s.calls) {
+		if c.From == read.To && c.Decoded && served(c) <= served(read) && (contains(&c.Request, value) || contains(c.Reply, value)) {
+			s.add(c, Carries).Value = value
+			return
 		}
 	}
 }
@@ -82,7 +120,7 @@ func contains(m *protocol.Message, value string) bool {
 	case m == nil:
 		return false
 	case m.Binary == nil:
-		return cause.HasWord(m.Text, value)
+		return cause.HasWord(m.Text, value) || isInBody(m, value)
 	case bytes.Contains(m.Binary, []byte(value)):
 		return true
 	}
@@ -91,11 +129,16 @@ func contains(m *protocol.Message, value string) bool {
 		bytes.Contains(m.Binary, binary.BigEndian.AppendUint32(nil, uint32(n))))
 }
 
+// isInBody finds a value in the part of a long message that its text leaves out. Only a quoted one counts: the framing has numbers too.
+func isInBody(m *protocol.Message, value string) bool {
+	return len(value) >= shortestWord && bytes.Contains(m.Bytes, []byte(`"`+value+`"`))
+}
+
 // followMention adds the requests that wrote something which the message of a failure names, such as the id of a payment,
 // with what they did and what conflicted with them. A word that many requests have names nothing.
 func (s *search) followMention(a Anchor) {
 	const common, maxWords = 12, 20
-	words := identifiers(a.Message)
+	words := Identifiers(a.Message)
 	for _, word := range words[:min(len(words), maxWords)] {
 		writes := filter(s.calls, func(c *protocol.Call) bool {
 			return c.Effect == protocol.Writes && !c.Failed && c.Request.Arrived <= a.Until && cause.HasWord(c.Request.Text, word)
