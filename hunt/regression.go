@@ -193,6 +193,9 @@ func (g *regression) conclude(c *checked, lost []string, standIn bool) {
 	if isVacuous(o) {
 		gap = cmp.Or(gap, "its run is vacuous ("+o.Reason+")")
 	}
+	if unmatched := reports.UnmatchedSelectors(o); gap != "" && unmatched != "" && (g.record == nil || g.edited) {
+		gap += "; " + unmatched
+	}
 	switch {
 	case o.Verdict == outcome.Unknown && !isVacuous(o):
 		c.State, c.Says = Drifted, "the run is undecided: "+whyUndecided(o)

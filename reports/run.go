@@ -43,6 +43,9 @@ func Run(w io.Writer, o *outcome.Outcome) {
 		fmt.Fprintf(&b, "  not checked: %s, because %s\n", oneLine(u.Name), oneLine(u.Reason))
 	}
 	runFaults(&b, o.Faults)
+	if unmatched := UnmatchedSelectors(o); unmatched != "" {
+		fmt.Fprintf(&b, "  note: %s\n", unmatched)
+	}
 	for _, line := range ScopeOfRun(o).Lines() {
 		b.WriteString(line + "\n")
 	}
