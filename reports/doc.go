@@ -9,6 +9,6 @@
 // May import: history/outcome, history/edn, history, clock and wire, for values; reports/correct, reports/internal and
 // history/traffic; history/held, recorded and factkind. Only the files named for ZooKeeper import wire.
 //
-// Start reading at: Finding, then Story. Sources offer events with a rank (offers), selector.go sorts and cuts that
-// list, and a wording tells each event.
+// Start reading at: Finding, then Story, and subject.go for what a timeline follows.
+// Sources offer events with a rank (offers), selector.go sorts and cuts that list, and a wording tells each event.
 package reports

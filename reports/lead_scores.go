@@ -11,7 +11,7 @@ type placedLead struct {
 	Calls []recorded.Line // innermost first
 }
 
-// Leads returns those that the report of a stall shows, and all from which it has chosen.
+// Leads returns those that the timeline of a stall follows, and all from which it has chosen. The text names only those with evidence.
 func (f Finding) Leads() (shown, candidates []placedLead) {
 	if !f.hasSites() {
 		return nil, nil

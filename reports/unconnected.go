@@ -13,13 +13,15 @@ import (
 // neverConnected returns a sentence about the first client of the evidence that had no connection up to the violation, or "".
 // Whatever it failed to do then follows from that. A panic has its own stack, which says more.
 func (n *narrator) neverConnected(f Finding) string {
-	wire := f.traffic().capture
-	isRecorded := n.index.ZooKeeper || wire != nil && wire.Omitted == 0 && len(wire.Packets) > 0
-	if !isRecorded || n.topic != aboutProgram || len(n.stack) > 0 || n.race != nil || n.cause.Unconnected != nil {
+	if n.topic != aboutProgram || len(n.stack) > 0 || n.race != nil || n.cause.Unconnected != nil {
 		return ""
 	}
 	for _, client := range slices.Sorted(maps.Keys(n.clients)) {
-		if client <= 0 || n.hasConnected(client) || hasCarriedData(wire, client) {
+		if client <= 0 || n.hasConnected(client) {
+			continue
+		}
+		c := f.traffic().capture
+		if isRecorded := n.index.ZooKeeper || c != nil && c.Omitted == 0 && len(c.Packets) > 0; !isRecorded || hasCarriedData(c, client) {
 			continue
 		}
 		who := n.log.HostName(client)
