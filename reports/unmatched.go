@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // maxClasses is how many classes of requests a message lists.
@@ -27,7 +28,7 @@ func UnmatchedSelectors(o *outcome.Outcome) string {
 	classes := slices.DeleteFunc(slices.Sorted(maps.Keys(o.Aimed)), func(target string) bool { return !strings.Contains(target, ":") })
 	had := "the run had no class of requests"
 	if more := len(classes) - maxClasses; more > 0 {
-		classes = append(classes[:maxClasses], "and "+count(more, "other"))
+		classes = append(classes[:maxClasses], "and "+printable.Count(more, "other"))
 	}
 	if len(classes) > 0 {
 		had = "the run had the classes " + strings.Join(classes, ", ")
