@@ -41,6 +41,7 @@ func TestALostJobIsFollowedThroughTheStoreAndTheLog(t *testing.T) {
 	s.at(3000)
 	s.redis(web2, "LPOP jobs", "1001")
 	s.prints(web2, "INFO starting 1001", "INFO starting 10010")
+	s.at(3001)
 	s.log.Annotations = &recorded.Annotations{Sleeps: []recorded.Sleep{{Client: web2, In: "Lock.acquire", From: s.now, Until: clock.Never}}}
 	text := screen(t, s.loses(lost...))
 	assert.Regexp(t, `(?s)RPUSH jobs 1001.*LPOP jobs => 1001.*starting 1001\b.*web2 sleeps from here on, in Lock.acquire`, text)
@@ -132,8 +133,9 @@ func TestAnExceptionThatWasPassedOnIsNamedAfterItsOrigin(t *testing.T) {
 	} {
 		s := &system{}
 		s.prints(user1, strings.Split(c.trace, "\n")...)
-		heading := s.finding(s.fails(user1, history.ProcessFailure{Kind: history.Crashed, Exception: "Exception"})).Heading()
-		_, named, _ := strings.Cut(heading, "; ")
+		f := s.finding(s.fails(user1, history.ProcessFailure{Kind: history.Crashed, Exception: "Exception"}))
+		f.Finding.Rule = "process-crash"
+		_, named, _ := strings.Cut(f.Heading(), "; ")
 		assert.Equal(t, c.want, named)
 	}
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/zoobreak/zoobreak/net/capture"
 	"github.com/zoobreak/zoobreak/net/pcapng"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
-	"github.com/zoobreak/zoobreak/reports/internal/cause"
 	"github.com/zoobreak/zoobreak/reports/internal/chain"
 )
 
@@ -139,13 +138,14 @@ func (n *narrator) startBefore(process int, pos uint64) (at clock.Instant) {
 
 // chainEvents returns the calls that led to the violation.
 func (n *narrator) chainEvents() (events []event) {
-	for i, l := range chain.Follow(n.calls, append(n.anchors(), n.itemAnchors()...)) {
+	links := chain.Follow(n.calls, append(n.anchors(), n.itemAnchors()...))
+	for i, l := range links {
 		e := n.callEvent(l.Call, l.InReply)
 		e.Remark, e.rank = linkRemark(l), n.linkRank(i, l)
 		switch {
 		case l.Reason == chain.Nearby || e.pos > n.to:
 			e.rank = folded
-		case l.Value != "" && !l.InReply && !n.reappears(l):
+		case l.Value != "" && !l.InReply && !n.outlastsDisk(l, links):
 			e.Block = n.diskAfter(l.Call)
 		case l.Reason == chain.Own:
 			e.Block = n.silentPeers(l.Call)
@@ -155,11 +155,18 @@ func (n *narrator) chainEvents() (events []event) {
 	return events
 }
 
-// reappears reports whether a server returned the value of a call after its next stop. Its disk has then kept that.
-func (n *narrator) reappears(l *chain.Link) bool {
+// outlastsDisk reports whether the disk of a server has no part in the fate of a call's value: a write took the value out before the
+// server's next stop, or the server returned it after that.
+func (n *narrator) outlastsDisk(l *chain.Link, links []*chain.Link) bool {
 	stop := n.stopAfter(l.To.Process, l.Request.Arrived)
-	return l.Decoded && stop != nil && slices.ContainsFunc(n.calls, func(c *protocol.Call) bool {
-		return c.To == l.To && c.Reply != nil && c.Reply.Sent > stop.At && cause.HasWord(c.Reply.Text, l.Value)
+	return l.Decoded && stop != nil && slices.ContainsFunc(links, func(o *chain.Link) bool {
+		if o.To != l.To || o.Of != l.Of || o.Reply == nil {
+			return false
+		}
+		if o.Reply.Sent > stop.At {
+			return o.InReply
+		}
+		return o.Removes || o.InReply && o.Effect == protocol.Writes
 	})
 }
 

@@ -48,7 +48,7 @@ const (
 // IsStrong reports whether a sign says more than where the process of the evidence waits.
 func (s Sign) IsStrong() bool { return s != 0 && s <= Interrupted }
 
-// IsEvidence reports whether a sign is reason enough to send a reader to its line. Correct code leaves the others as often.
+// IsEvidence reports whether a sign is reason enough to send a reader to its line. Correct code often leaves the others.
 func (s Sign) IsEvidence() bool { return s < Outdated }
 
 // Lead is a place in the program that may be to blame for a stall. Any field but Sign may be zero.

@@ -20,9 +20,19 @@ func (s *search) findConflicts(family []*protocol.Call) {
 	})
 	writes := slices.ContainsFunc(accesses, func(c *protocol.Call) bool { return c.Effect == protocol.Writes })
 	if writes && s.addRivals(accesses, family, began, Conflicts) {
+		s.addContestedReads(accesses)
 		return
 	}
 	s.addRivals(filter(accesses, func(c *protocol.Call) bool { return c.Effect == protocol.Reads }), family, 0, Earlier)
+}
+
+// addContestedReads adds the reads of the objects on which a rival has conflicted. A decision may rest on their stale results.
+func (s *search) addContestedReads(accesses []*protocol.Call) {
+	for _, c := range accesses {
+		if c.Effect == protocol.Reads && slices.ContainsFunc(s.links, func(l *Link) bool { return l.Reason == Conflicts && touches(c, l.Object) }) {
+			s.add(c, Conflicts)
+		}
+	}
 }
 
 // addRivals adds the last writes since an instant that each access may have seen, and reports whether there are any.
