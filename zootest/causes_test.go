@@ -121,9 +121,8 @@ func TestTwoMistakesWithOneSignatureAreVariants(t *testing.T) {
 	dir := t.TempDir()
 	passed, output := huntCause(t, dir, "Two")
 	require.False(t, passed)
-	require.Contains(t, output, "Variant 2 of this signature")
 	require.Regexp(t, `Look first at \S+ forgetfulTurn`, output)
-	require.Regexp(t, `Look first at \S+ handWrittenTurn`, output)
+	require.Contains(t, output, "Variant 2 of this signature: it points at handWrittenTurn")
 	require.GreaterOrEqual(t, len(files(t, filepath.Join(dir, kept, "*.json"))), 2)
 
 	passed, output = huntCause(t, t.TempDir(), "TwoAccepted")
