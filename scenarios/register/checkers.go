@@ -2,6 +2,8 @@ package register
 
 import (
 	"fmt"
+	"slices"
+	"sort"
 
 	"github.com/anishathalye/porcupine"
 
@@ -33,27 +35,51 @@ var model = porcupine.Model{
 
 func (linearizable) Check(l *history.Log) outcome.Check {
 	c := outcome.Check{Name: "linearizable", Findings: []outcome.Finding{}}
-	var ops []porcupine.Operation
-	for _, op := range l.Ops {
-		if op.Kind != Write && (op.Kind != Read || op.Status != history.OK) {
-			continue
-		}
-		o := porcupine.Operation{ClientId: op.Client, Input: input{op.Kind == Write, op.Text}, Call: int64(op.Call), Output: op.Text, Return: int64(op.Return)}
-		if op.Status != history.OK {
-			o.Return = 1 << 62
-		}
-		ops = append(ops, o)
-	}
+	ops := slices.DeleteFunc(slices.Clone(l.Ops), func(op history.Op) bool {
+		return op.Kind != Write && (op.Kind != Read || op.Status != history.OK)
+	})
 	c.Examined = len(ops)
-	if !porcupine.CheckOperations(model, ops) {
+	if !explained(ops, never) {
 		c.Findings = append(c.Findings, outcome.Finding{
 			Checker: c.Name, Rule: "register-linearizable", Class: outcome.Bug, Signature: "register-linearizable: no order of the operations explains what was read",
-			Message: fmt.Sprintf("no order of the %d reads and writes that respects real time explains what was read", len(ops)),
-			Quote:   "A read returns the value of the last write before it.",
+			Message:  fmt.Sprintf("no order of the %d reads and writes that respects real time explains what was read", len(ops)),
+			Quote:    "A read returns the value of the last write before it.",
+			Evidence: evidence(ops),
 		})
 	}
 	c.Settle()
 	return c
+}
+
+// never is a position after all others.
+const never = 1 << 62
+
+// explained reports whether some order explains the reads that were called up to a position.
+func explained(ops []history.Op, until uint64) bool {
+	var all []porcupine.Operation
+	for _, op := range ops {
+		o := porcupine.Operation{ClientId: op.Client, Input: input{op.Kind == Write, op.Text}, Call: int64(op.Call), Output: op.Text, Return: int64(op.Return)}
+		if op.Status != history.OK {
+			o.Return = never
+		}
+		if op.Kind == Write || op.Call <= until {
+			all = append(all, o)
+		}
+	}
+	return porcupine.CheckOperations(model, all)
+}
+
+// evidence returns the steps that a report marks: the first read that no order explains, and the last write that was
+// acknowledged before it.
+func evidence(ops []history.Op) []uint64 {
+	first := sort.Search(len(ops), func(i int) bool { return !explained(ops, ops[i].Call) })
+	read := ops[first]
+	for _, op := range slices.Backward(ops[:first]) {
+		if op.Kind == Write && op.Status == history.OK && op.Return < read.Call {
+			return []uint64{op.Call, read.Call}
+		}
+	}
+	return []uint64{read.Call}
 }
 
 // progress judges that the probe got something done when all faults were over.

@@ -133,6 +133,14 @@ func TestCheckersJudge(t *testing.T) {
 	}
 }
 
+func TestTheStaleReadIsEvidence(t *testing.T) {
+	l := &history.Log{}
+	for _, op := range []history.Op{{Kind: Read, Text: "0"}, {Kind: Write, Text: "1"}, {Kind: Read, Text: "0"}, {Kind: Write, Text: "2"}, {Kind: Read, Text: "0"}} {
+		l.Return(l.Call(0, op), 0, history.OK, nil)
+	}
+	require.Equal(t, []uint64{l.Ops[1].Call, l.Ops[2].Call}, linearizable{}.Check(l).Findings[0].Evidence)
+}
+
 // README.md promises it.
 func TestTheServiceIsShort(t *testing.T) {
 	lines := 0
