@@ -25,6 +25,7 @@ type Page struct {
 	report func() string
 	mu     sync.Mutex
 	game   *play.Game
+	ending string // of the game as it is; making it saves the plan, so that is done once
 }
 
 // New returns the page of a game. Report returns where the report is of what was broken last, as a link from
@@ -35,7 +36,8 @@ func New(g *play.Game, report func() string) *Page { return &Page{game: g, repor
 type told struct {
 	Task   []string
 	Rows   []play.Row // none if it has ended
-	Said   string     // an answer, or how it ended
+	Said   string     // the answer to the command, if it changed nothing
+	Ending string     // how the game has ended, for as long as it stays so
 	Who    []string   // things can happen to
 	Report string     `json:",omitempty"`
 }
@@ -85,8 +87,13 @@ func (p *Page) do(line string) told {
 		said = "Close the page when you like; Ctrl-C ends the program.\n"
 	}
 	t := told{Task: p.game.Task(), Rows: p.game.Rows(), Said: said, Who: p.game.Who()}
-	if t.Rows == nil && said == "" {
-		t.Said, t.Report = p.game.Look(), p.report()
+	if t.Rows != nil {
+		p.ending = ""
+		return t
 	}
+	if p.ending == "" || line != look && said == "" {
+		p.ending = p.game.Look()
+	}
+	t.Ending, t.Report = p.ending, p.report()
 	return t
 }

@@ -20,6 +20,8 @@ function show(told) {
   at("rows").hidden = !rows.length;
   at("said").textContent = told.Said.trim();
   at("said").hidden = !told.Said;
+  at("ending").textContent = told.Ending.trim();
+  at("ending").hidden = !told.Ending;
   at("report").hidden = !told.Report;
   if (told.Report) at("link").href = told.Report;
   at("task").replaceChildren(...told.Task.map(line => made("p", line)));

@@ -55,9 +55,9 @@ func TestWhatCanBeAsked(t *testing.T) {
 func TestAGame(t *testing.T) {
 	p := open(t)
 	type told struct {
-		Rows         []play.Row
-		Said, Report string
-		Who          []string
+		Rows                 []play.Row
+		Said, Ending, Report string
+		Who                  []string
 	}
 	do := func(line string) (x told) {
 		answer := httptest.NewRecorder()
@@ -73,8 +73,13 @@ func TestAGame(t *testing.T) {
 	require.Empty(t, do("pause A 6").Said)
 	end := do("end")
 	require.Empty(t, end.Rows)
-	require.Contains(t, end.Said, "VIOLATION, with 1 fault")
+	require.Contains(t, end.Ending, "VIOLATION, with 1 fault")
 	require.Equal(t, "../report.html", end.Report)
-	require.NotEmpty(t, do("undo").Rows)
+	hint := do("hint")
+	require.Contains(t, hint.Said, "It takes")
+	require.Equal(t, []string{end.Ending, end.Report}, []string{hint.Ending, hint.Report})
+	back := do("undo")
+	require.NotEmpty(t, back.Rows)
+	require.Empty(t, back.Ending)
 	require.Contains(t, do("quit").Said, "Ctrl-C")
 }
