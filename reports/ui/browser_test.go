@@ -3,6 +3,8 @@ package ui_test
 import (
 	"flag"
 	"net/http/httptest"
+	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -69,6 +71,31 @@ func TestInABrowser(t *testing.T) {
 	require.Positive(t, ask[int](t, p, `document.querySelectorAll("#scroller svg .step").length`), "the report works here as it does from a file")
 	require.Equal(t, "undefined", ask[string](t, p, `typeof ran`))
 	require.Empty(t, p.Complaints)
+}
+
+// The link to a capture downloads it, from the list of findings and from a report.
+func TestACaptureIsDownloaded(t *testing.T) {
+	slowtest.EndToEnd(t)
+	slowtest.Mark(t)
+	w := watch(t)
+	w.find(t, "one", func(*reports.Record) {})
+	for name, text := range map[string]string{"traffic.pcapng": "packets", "report.html": `<a href="traffic.pcapng">capture</a>`} {
+		require.NoError(t, os.WriteFile(filepath.Join(w.dir, "one", name), []byte(text), 0o666))
+	}
+	p := w.visit(t)
+	download := func() {
+		t.Helper()
+		const link = `document.querySelector("a[href$='traffic.pcapng']")`
+		await(t, p, link)
+		dir := t.TempDir()
+		require.NoError(t, p.Download(link+".click()", dir))
+		got, err := os.ReadFile(filepath.Join(dir, "traffic.pcapng"))
+		require.NoError(t, err)
+		require.Equal(t, "packets", string(got))
+	}
+	download()
+	require.NoError(t, p.Go(ask[string](t, p, `document.querySelector("#findings h3 a").href`)))
+	download()
 }
 
 // Who has something open, or the focus somewhere, keeps it when there is news.

@@ -20,8 +20,8 @@ const plain = "text/plain; charset=utf-8"
 
 // reportPolicy is for pages that come from the directory, whoever has written them: they are as if from
 // another site, cannot talk to anybody, and cannot read what else there is here. A report forbids itself
-// more than that.
-const reportPolicy = "sandbox allow-scripts allow-modals; default-src 'none'; font-src data:; img-src data:; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+// more than that. Without allow-downloads, a browser silently drops a file that it cannot show, such as a capture.
+const reportPolicy = "sandbox allow-scripts allow-modals allow-downloads; default-src 'none'; font-src data:; img-src data:; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 // recordFile is what makes a directory that of a finding.
 const recordFile = "finding.json"

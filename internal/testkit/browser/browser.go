@@ -175,11 +175,35 @@ func (p *Page) listen(m *message) {
 }
 
 // Go opens an address and waits until the page is there.
-func (p *Page) Go(url string) error {
-	if err := p.Do("Page.navigate", object{"url": url}, nil); err != nil {
+func (p *Page) Go(url string) error { return p.load("Page.navigate", object{"url": url}) }
+
+// Reload loads the page again, and waits until it is there.
+func (p *Page) Reload() error { return p.load("Page.reload", nil) }
+
+func (p *Page) load(method string, params any) error {
+	if err := p.Do(method, params, nil); err != nil {
 		return err
 	}
 	_, err := p.until(func(m *message) bool { return m.Method == "Page.loadEventFired" })
+	return err
+}
+
+// Download evaluates an expression that starts a download into a folder, and waits until the file is there.
+func (p *Page) Download(expression, dir string) error {
+	if err := p.Do("Page.setDownloadBehavior", object{"behavior": "allow", "downloadPath": dir}, nil); err != nil {
+		return err
+	}
+	if err := p.Do("Runtime.evaluate", object{"expression": "setTimeout(() => " + expression + ")", "userGesture": true}, nil); err != nil {
+		return err
+	}
+	complaints, done := len(p.Complaints), struct{ State string }{}
+	_, err := p.until(func(m *message) bool {
+		ended := m.Method == "Page.downloadProgress" && json.Unmarshal(m.Params, &done) == nil && done.State != "inProgress"
+		return ended || len(p.Complaints) > complaints
+	})
+	if err == nil && done.State != "completed" {
+		return fmt.Errorf("browser: the download did not complete: %q", p.Complaints[complaints:])
+	}
 	return err
 }
 
