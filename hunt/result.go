@@ -138,6 +138,7 @@ type Run struct {
 	Warnings []history.Warning `json:"warnings,omitempty"`
 
 	Endangered []string `json:"endangered,omitempty"` // see card.Run
+	Namesakes  []string `json:"namesakes,omitempty"`  // likewise
 
 	By      string            `json:"by,omitempty"` // the strategy that asked for it
 	Strikes []coverage.Strike `json:"strikes,omitempty"`
@@ -267,13 +268,16 @@ func recordOf(j job, a trial.Answer) Run {
 	}
 	for _, c := range out.Checks {
 		x.Examined[c.Name] += c.Examined
+		if c.Namesake {
+			x.Namesakes = append(x.Namesakes, c.Name)
+		}
 		if out.Verdict == outcome.Fail && of.Scenario.Partial && c.Verdict == outcome.Vacuous {
 			x.Unexercised = true
 		}
 		x.Unexercised = x.Unexercised || slices.ContainsFunc(c.Findings, endsRun)
 		for name, n := range c.Threats {
 			x.Threats[name] += n
-			if n > 0 && !card.Judges(c.Name) && !slices.Contains(x.Endangered, c.Name) {
+			if n > 0 && (c.Namesake || !card.Judges(c.Name)) && !slices.Contains(x.Endangered, c.Name) {
 				x.Endangered = append(x.Endangered, c.Name)
 			}
 		}

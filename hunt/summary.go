@@ -213,7 +213,7 @@ func (s *Summary) judged(x Run) {
 	if x.Verdict == outcome.Vacuous || x.Verdict == outcome.Unknown {
 		return
 	}
-	r := card.Run{Hardest: x.Hardest, Examined: x.Examined, Threats: x.Threats, Endangered: x.Endangered}
+	r := card.Run{Hardest: x.Hardest, Examined: x.Examined, Threats: x.Threats, Endangered: x.Endangered, Namesakes: x.Namesakes}
 	for _, f := range x.Seen {
 		r.Broken = append(r.Broken, card.Breach{Rule: f.Rule, Checker: f.Checker})
 	}

@@ -232,7 +232,7 @@ func table(header []string, rows [][]string) string {
 func checkTable(checks []outcome.Check) string {
 	var rows [][]string
 	for _, c := range checks {
-		rows = append(rows, []string{c.Name, correct.Checker(c.Name), c.Verdict.String(), fmt.Sprint(c.Examined), fmt.Sprint(len(c.Findings)), c.Reason})
+		rows = append(rows, []string{c.Name, correct.Purpose(c), c.Verdict.String(), fmt.Sprint(c.Examined), fmt.Sprint(len(c.Findings)), c.Reason})
 	}
 	return table([]string{"checker", "checks that", "verdict", "examined", "findings", "remark"}, rows)
 }

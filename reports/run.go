@@ -63,7 +63,7 @@ func runChecks(b *strings.Builder, checks []outcome.Check, explain bool) {
 		if c.Reason != "" {
 			fmt.Fprintf(b, " (%s)", oneLine(c.Reason))
 		}
-		if purpose := correct.Checker(c.Name); explain && purpose != "" {
+		if purpose := correct.Purpose(c); explain && purpose != "" {
 			b.WriteString(": " + purpose)
 		}
 		b.WriteString("\n")

@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/checkers/optional"
+	"github.com/zoobreak/zoobreak/checkers/rulebook"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/checkers/silence"
 	"github.com/zoobreak/zoobreak/checkers/usermodel"
@@ -70,6 +71,7 @@ func (set *CheckerSet) checkHistory(log *history.Log, out *outcome.Outcome) (che
 			continue
 		}
 		x := examine(c)
+		x.Namesake = rulebook.IsNamesake(x)
 		if complete {
 			countProperties(out, x)
 		} else {

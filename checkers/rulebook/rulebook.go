@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/recipes"
 	"github.com/zoobreak/zoobreak/checkers/registers"
 	"github.com/zoobreak/zoobreak/checkers/witness"
+	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
 // Promise is something that people are told they may count on.
@@ -42,6 +43,23 @@ func BehindRule(id string) (all []Promise) {
 // Rules returns every rule that a checker judges by.
 func Rules() []checkers.Rule {
 	return slices.Concat(checkers.Rules(), progress.Rules(), contract.Rules(), recipes.Rules(), linear.Rules(), []checkers.Rule{registers.Rule}, witness.Rules(), programs.Rules())
+}
+
+// preconditions has, for each built-in checker, that of one of its rules.
+var preconditions = func() map[string]string {
+	all := map[string]string{}
+	for _, r := range Rules() {
+		all[r.Checker] = r.Threat
+	}
+	return all
+}()
+
+// IsNamesake reports whether a result has the name of a built-in checker, and comes from another one. A built-in checker
+// reports the count of each of its preconditions, even if that is zero.
+func IsNamesake(c outcome.Check) bool {
+	precondition, builtIn := preconditions[c.Name]
+	_, counted := c.Threats[precondition]
+	return builtIn && !counted
 }
 
 // Checkers returns every checker, each with the settings that fit most services.

@@ -161,6 +161,8 @@ type Check struct {
 	Properties []recorded.Property `json:"-"`
 	// Excused counts the contradictions that are no findings, with an example of each kind.
 	Excused []recorded.Excused `json:"excused,omitempty"`
+	// Namesake marks a custom checker that has the name of a built-in one. Nothing that is known of that name applies to it.
+	Namesake bool `json:"namesake,omitempty"`
 }
 
 const nothingToExamine = "nothing to examine"

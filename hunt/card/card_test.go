@@ -152,6 +152,18 @@ func TestTheHardestOfARun(t *testing.T) {
 	}
 }
 
+func TestACustomCheckIsNotTakenForItsBuiltInNamesake(t *testing.T) {
+	builtIn, custom, run := Tally{}, Tally{}, Run{Hardest: 1, Examined: map[string]int{"progress": 1}}
+	builtIn.Add(run)
+	require.Contains(t, builtIn.order(), "progress-between-faults")
+	run.Namesakes = []string{"progress"}
+	custom.Add(run)
+	require.Equal(t, []string{"progress"}, custom.ByRule().order())
+	run.Broken = []Breach{{Rule: "STUCK", Checker: "progress"}}
+	custom.Add(run)
+	require.Equal(t, []string{"STUCK"}, custom.ByRule().order())
+}
+
 // A check of somebody else's is not said to hold once a rule of it has broken.
 func TestTheRunsOfAForeignCheckAreThoseOfItsRule(t *testing.T) {
 	tally, held := Tally{}, Run{Hardest: 1, Examined: map[string]int{"promptly": 1}, Endangered: []string{"promptly"}}

@@ -57,6 +57,8 @@ type Run struct {
 	Broken   []Breach
 	// Endangered are the checks of others that have counted a threat.
 	Endangered []string
+	// Namesakes are the custom checks that have the name of a built-in one.
+	Namesakes []string
 }
 
 // Breach is a guarantee that is broken.
@@ -65,12 +67,12 @@ type Breach struct{ Rule, Checker string }
 // Add counts a run.
 func (t Tally) Add(x Run) {
 	for _, c := range claims {
-		if x.Examined[c.checker] > 0 {
+		if x.Examined[c.checker] > 0 && !slices.Contains(x.Namesakes, c.checker) {
 			t.count(c.rule, c.checker, x, x.Threats[c.threat] > 0 || c.threat == sessionLost && x.Threats[checkers.LeaseExpired] > 0)
 		}
 	}
 	for check, n := range x.Examined { //tidy:order-free each has a row of its own; these are of who brings checkers along
-		if n > 0 && !judges[check] {
+		if n > 0 && (!judges[check] || slices.Contains(x.Namesakes, check)) {
 			t.count(check, check, x, slices.Contains(x.Endangered, check))
 		}
 	}
@@ -112,7 +114,7 @@ func (t Tally) ByRule() Tally {
 	shown := maps.Clone(t)
 	for rule, row := range t { //tidy:order-free each has a row of its own
 		whole := t[row.Checker]
-		if whole == nil || whole == row || judges[row.Checker] {
+		if whole == nil || whole == row || Claims(row.Checker) {
 			continue
 		}
 		own := *row

@@ -5,7 +5,7 @@
 //
 // Does not own: the rules, or what happened: these texts are the same for every run that violates a rule.
 //
-// May import: nothing. Every kind of report shows these texts, including those of go test.
+// May import: history/outcome. Every kind of report shows these texts, including those of go test.
 //
 // Start reading at: Title and Answer.
 package correct
