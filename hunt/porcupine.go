@@ -37,8 +37,8 @@ func annotations(f reports.Finding) (all []linear.Annotation) {
 		switch {
 		case s.Now == "":
 			continue
-		case s.Of == travel.Faults: // a lane for each, since they overlap
-			a.Lane, a.Text = "fault: "+from.Fact.Fault.Short(), s.What
+		case s.Fault != nil: // a lane for each, since they overlap
+			a.Lane, a.Text = "fault: "+s.Fault.Name, s.What
 		case s.What == travel.Session:
 			a.Lane = "session of " + s.Of
 		case s.What != travel.Role:

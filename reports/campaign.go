@@ -34,7 +34,8 @@ type Campaign struct {
 	Slowest    []SlowRun                        `json:"slowest,omitempty"`
 	Recovery   []Recovery                       `json:"recovery,omitempty"`
 	Costs      []Cost                           `json:"costs,omitempty"`
-	Account    string                           `json:"account"` // as the terminal shows it
+	Summary    string                           `json:"summary,omitempty"` // the very text with which the hunt ends in a terminal
+	Account    string                           `json:"account"`           // all figures, as -v shows them
 }
 
 // Entry is a finding of a campaign.

@@ -35,7 +35,9 @@ type Finding struct {
 	Analyse string           // the command that adds an analysis, if one can
 
 	MoreCommands []Detail // further commands, each after what it is for
-	Dir          string   // where it is saved, if it has Files
+	Dir          string   // where it is saved
+	FromFolder   string   // the command that replays the plan in Dir, for a test whose Command names its kept plan
+	OfHunt       bool     // the page of the hunt that found it lies beside Dir
 	Files        []string // in its directory, with slashes: the output of its processes, and their log files
 
 	Holds, Breaks []string // conditions tried around the finding

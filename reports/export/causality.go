@@ -59,11 +59,12 @@ func Graphviz(w io.Writer, f reports.Finding) error {
 	return err
 }
 
-// told returns the events of the story. What a client does is told when it is over, and settled when it begins.
+// told returns the events of the story, without the steps that have no record.
+// What a client does is told when it is over, and settled when it begins.
 func told(o *causality.Order, f reports.Finding) (events []int) {
 	seen := map[int]bool{}
 	for _, s := range reports.Story(f) {
-		if i := travel.Find(o.Events, s.Pos); !seen[i] {
+		if i := travel.Find(o.Events, s.Pos); i < len(o.Events) && o.Events[i].IsRecordOf(s) && !seen[i] {
 			seen[i] = true
 			events = append(events, i)
 		}

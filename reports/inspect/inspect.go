@@ -12,20 +12,15 @@ import (
 type Walk struct {
 	finding reports.Finding
 	moments []travel.Moment
-	steps   []reports.Step
-	story   map[int]int // the number of each step, by event
-	at      int         // the event that was last
-	last    string      // the command that an empty line repeats
+	steps   []travel.Step
+	at      int    // the event that was last
+	last    string // the command that an empty line repeats
 }
 
 // Begin stands behind the last event of the contradiction, or behind the first of all.
 func Begin(f reports.Finding) *Walk {
-	w := &Walk{finding: f, moments: travel.Moments(f), steps: reports.Story(f), story: map[int]int{}, last: "next"}
-	for i, s := range w.steps {
-		if !s.Between {
-			w.story[travel.Find(w.moments, s.Pos)] = i + 1
-		}
-	}
+	model := travel.ModelOf(f)
+	w := &Walk{finding: f, moments: model.Moments, steps: model.Steps, last: "next"}
 	for i, m := range w.moments {
 		if m.Contradiction {
 			w.at = i
@@ -55,14 +50,14 @@ func commands() []command {
 	return []command{
 		{"next", "", "to the next event; an empty line repeats the last command", (*Walk).next},
 		{"back", "", "to the previous event", func(w *Walk, _ string) string { return w.seek(-1, anything) }},
-		{"step", "", "to the next step of the timeline", func(w *Walk, _ string) string { return w.seek(1, w.told) }},
+		{"step", "", "to the next step of the timeline", func(w *Walk, _ string) string { return w.seek(1, isStep) }},
 		{"fault", "", "to where the next fault begins or ends", func(w *Walk, _ string) string { return w.next("fault") }},
 		{"of", "HOST", "to the next event of a host: of server 2, of 2, of client A, of A", (*Walk).nextOf},
 		{"to", "WORDS", "to the next event whose text has these words", (*Walk).nextWith},
 		{"go", "TIME|N", "to a time, such as 5.2s, or to an event by its number", (*Walk).jump},
 		{"print", "HOST|tree PATH", "a host's state: print 2, print A, print tree /lock; without an argument, all of it", (*Walk).print},
 		{"messages", "", "the messages in flight", (*Walk).inFlight},
-		{"previous", "", "to the previous step of the timeline", func(w *Walk, _ string) string { return w.seek(-1, w.told) }},
+		{"previous", "", "to the previous step of the timeline", func(w *Walk, _ string) string { return w.seek(-1, isStep) }},
 		{"story", "", "the whole timeline, with the current position", func(w *Walk, _ string) string { return w.tell() }},
 		{"help", "", "this list", func(*Walk, string) string { return help() }},
 		{"quit", "", "leave", nil},

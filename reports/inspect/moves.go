@@ -17,7 +17,7 @@ import (
 
 func anything(*travel.Moment) bool { return true }
 
-func (w *Walk) told(m *travel.Moment) bool { return w.story[travel.Find(w.moments, m.Pos)] > 0 }
+func isStep(m *travel.Moment) bool { return m.Number > 0 }
 
 // seek goes to the next event of a kind, or back to the last one.
 func (w *Walk) seek(by int, is func(*travel.Moment) bool) string {
@@ -124,7 +124,7 @@ func (w *Walk) here() string {
 	}
 	m := w.moments[w.at]
 	line := fmt.Sprintf("%d/%d  %s  %s", w.at+1, len(w.moments), m.At, reports.Printable(m.Sentence()))
-	if n := w.story[w.at]; n > 0 {
+	if n := m.Number; n > 0 {
 		line += fmt.Sprintf("  <- step %d of %d", n, len(w.steps))
 	}
 	if m.Contradiction {
@@ -153,7 +153,7 @@ func (w *Walk) tell() string {
 	var b strings.Builder
 	for i, s := range w.steps {
 		here := " "
-		if travel.Find(w.moments, s.Pos) == w.at {
+		if s.Moment == w.at {
 			here = ">"
 		}
 		fmt.Fprintf(&b, "%s%3d. %s  %s\n", here, i+1, s.At, reports.Printable(s.Sentence()))

@@ -9,9 +9,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/testkit/browser"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/reports/plots"
 )
 
 var pictures = flag.String("pictures", "", "where to keep pictures of the page")
@@ -100,10 +102,83 @@ func TestTimeTravel(t *testing.T) {
 	require.Contains(t, ask[string](t, p, stateText), "messages in flightnone")
 	require.NoError(t, p.Ask(`show(data.stages[1][0])`, nil))
 	require.Regexp(t, `server \d to server \d: \d+ bytes, due at`, ask[string](t, p, stateText), "the first commit is on its way")
-	require.NoError(t, p.Ask(`document.querySelector(".story button").click()`, nil))
+	navigate(t, p, `document.querySelector(".story a").click()`)
 	require.Contains(t, ask[string](t, p, eventText), "client B acquires /lock")
 	require.Contains(t, ask[string](t, p, `document.getElementById("tree").textContent`), "ephemeral of client B")
 	require.Empty(t, p.Complaints)
+}
+
+// navigate runs a statement that changes the fragment of the address, and waits until the page has followed it.
+func navigate(t *testing.T, p *browser.Page, statement string) {
+	t.Helper()
+	require.NoError(t, p.Ask(`new Promise(done => { addEventListener("hashchange", () => done(true), { once: true }); `+statement+` })`, nil))
+}
+
+func TestAStepHasAnAddress(t *testing.T) {
+	slowtest.EndToEnd(t)
+	slowtest.Mark(t)
+	p, show := open(t)
+	const stateInView = `["#scroller", "#event", "#state h3"].every(s => {
+		const box = document.querySelector(s).getBoundingClientRect();
+		return box.height > 0 && box.top >= 0 && box.bottom <= innerHeight;
+	})`
+	requireAt := func(hash, event string) {
+		t.Helper()
+		require.Equal(t, hash, ask[string](t, p, `location.hash`))
+		require.Contains(t, ask[string](t, p, eventText), event)
+		require.True(t, ask[bool](t, p, stateInView))
+		require.Equal(t, "scroller", ask[string](t, p, `document.activeElement.id`))
+	}
+	for _, width := range []int{1280, 360} {
+		require.NoError(t, p.Look(width, 800, "light", "screen"))
+		show(lostUpdate(t))
+		navigate(t, p, `document.querySelectorAll(".story a")[0].click()`)
+		requireAt("#step-1", "client B acquires /lock")
+		require.Equal(t, "client B", ask[string](t, p, `document.querySelector("#state h3").textContent`))
+		navigate(t, p, `history.back()`)
+		require.Equal(t, "#step-1", ask[string](t, p, `document.activeElement.hash`), "the focus returns to the link")
+
+		navigate(t, p, `document.querySelectorAll(".story a")[0].click()`)
+		navigate(t, p, `document.querySelectorAll(".story a")[1].click()`)
+		require.NoError(t, p.Press("PageDown"))
+		requireAt("#step-3", "step 3 of the timeline")
+		require.NoError(t, p.Reload())
+		requireAt("#step-3", "step 3 of the timeline")
+		navigate(t, p, `history.back()`)
+		requireAt("#step-1", "step 1 of the timeline")
+		navigate(t, p, `location.hash = "#event-1"`)
+		requireAt("#event-1", "server 1 starts")
+		navigate(t, p, `location.hash = "#step-999"`)
+		require.Contains(t, ask[string](t, p, eventText), "server 1 starts", "there is no such step")
+	}
+	require.Empty(t, p.Complaints)
+}
+
+func TestTheCommandsNameTheFolderOfACopy(t *testing.T) {
+	slowtest.EndToEnd(t)
+	slowtest.Mark(t)
+	f, dir := lostUpdate(t), filepath.Join(t.TempDir(), "it's a copy")
+	f.Dir, f.MoreCommands = "lost-update", []reports.Detail{{Label: "As a test", Text: "go test -zoobreak.plan=lost-update/plan.json"}}
+	require.NoError(t, os.Mkdir(dir, 0o777))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "report.html"), []byte(written(t, f)), 0o666))
+	p := browser.For(t)
+	require.NoError(t, p.Go("file://"+filepath.Join(dir, "report.html")))
+	require.Equal(t, "zoobreak replay "+cmdline.Quote(dir), ask[string](t, p, `document.getElementById("command").textContent`))
+	require.Contains(t, ask[string](t, p, `document.getElementById("reproduce").textContent`), "-zoobreak.plan="+cmdline.Quote(dir)+"/plan.json")
+}
+
+func TestThePlotKeepsItsSizeInANarrowWindow(t *testing.T) {
+	slowtest.EndToEnd(t)
+	slowtest.Mark(t)
+	p, show := open(t)
+	f := lostUpdate(t)
+	var err error
+	f.Plot, err = plots.TimelineOf(f, plots.SVG)
+	require.NoError(t, err)
+	require.NoError(t, p.Look(360, 800, "light", "screen"))
+	show(f)
+	require.Greater(t, ask[float64](t, p, `(e => e.width / e.naturalWidth)(document.querySelector("img.timeline"))`), 0.85)
+	require.NoError(t, p.Review(*pictures, "with-plot"))
 }
 
 // Who writes at 11 cannot know of the write at 7: its mark fades, and that at 1 does not.

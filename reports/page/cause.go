@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/defects"
-	"github.com/zoobreak/zoobreak/reports"
 )
 
 // Cause returns a few sentences to stand beside the line to look at: the leads of a stall, or else the marked steps.
@@ -13,9 +12,8 @@ func (v view) Cause() (sentences []string) {
 	if lead := strings.TrimSpace(v.F.Lead()); lead != "" {
 		return strings.Split(lead, "\n")
 	}
-	steps := reports.Story(v.F)
-	for _, s := range steps {
-		if s.Chief && reports.Mark(s, steps) != "" {
+	for _, s := range v.Steps {
+		if s.Chief && s.Mark != "" {
 			sentences = append(sentences, fmt.Sprintf("At %s, %s.", s.At, s.Sentence()))
 		}
 	}

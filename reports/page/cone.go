@@ -75,7 +75,9 @@ func (d *diagram) pasts(c *cone, moments []travel.Moment) {
 			told++
 		}
 		d.Pasts[row.Event] = d.past(c.Hosts, row, row.Event, moments)
-		d.Pasts[told] = d.past(c.Hosts, row, told, moments)
+		if moments[told].Contradiction {
+			d.Pasts[told] = d.past(c.Hosts, row, told, moments)
+		}
 	}
 }
 

@@ -30,10 +30,8 @@ type diagram struct {
 
 	Pasts map[int][]int `json:"pasts,omitempty"` // of the events that contradict each other: see pasts
 
-	log    *history.Log
 	word   map[string]int
 	actors []actor.Actor // of each lane
-	custom bool          // the service is not ZooKeeper
 }
 
 // bar is something that lasts from one event to another.
@@ -47,12 +45,16 @@ type bar struct {
 	Row  int    `json:"row,omitempty"` // of a fault that begins while others are on: how far above them it stands
 }
 
-func draw(f reports.Finding, moments []travel.Moment, steps []reports.Step) diagram {
-	d := diagram{Order: travel.Order, Lanes: []int{}, Servers: []int{}, Trees: []int{}, At: []int64{}, Wrong: []int{}, Story: []int{}, word: map[string]int{}, custom: f.Custom(), log: f.Outcome.History}
-	d.lanes(moments, steps)
+func draw(f reports.Finding, model *travel.Model) diagram {
+	d := diagram{Order: travel.Order, Lanes: []int{}, Servers: []int{}, Trees: []int{}, At: []int64{}, Wrong: []int{}, Story: []int{}, word: map[string]int{}}
+	moments := model.Moments
+	d.lanes(model.Hosts, f.Outcome.History)
+	for _, s := range model.Steps {
+		d.Story = append(d.Story, s.Moment)
+	}
 	for i, m := range moments {
 		d.At = append(d.At, int64(m.At)/1000)
-		d.Lane = append(d.Lane, d.laneOf(m.Host))
+		d.Lane = append(d.Lane, slices.Index(d.actors, m.Place))
 		d.Text = append(d.Text, d.say(m.Sentence()))
 		changes := []int{}
 		for _, c := range m.Changes {
@@ -64,7 +66,7 @@ func draw(f reports.Finding, moments []travel.Moment, steps []reports.Step) diag
 		}
 	}
 	d.trees(moments)
-	d.Bars, d.Stages = d.bars(moments), stages(moments)
+	d.Bars, d.Stages = d.bars(model.Bars), stages(moments)
 	for _, m := range f.Messages {
 		if from, to := d.laneOf(m.From), d.laneOf(m.To); m.Bytes > 0 && from >= 0 && to >= 0 {
 			d.Messages = append(d.Messages, []int{int(m.At / 1000), from, to, m.Bytes, int((m.At - m.Sent) / 1000)})
@@ -99,19 +101,10 @@ func (d *diagram) say(text string) int {
 	return n
 }
 
-// lanes gives a lane to the faults and to each client, resource and server. The probe has one only if it is part of the
-// timeline.
-func (d *diagram) lanes(moments []travel.Moment, steps []reports.Step) {
-	probeActs := slices.ContainsFunc(steps, func(s reports.Step) bool { return s.Actor.Kind == actor.Probe })
-	all := owners(moments, actor.Resource)
-	for _, m := range moments {
-		if m.Place.Kind != actor.None && (m.Place.Kind != actor.Probe || m.Contradiction || probeActs) {
-			all = append(all, m.Place)
-		}
-	}
-	d.actors = actor.Sorted(all)
-	for lane, a := range d.actors {
-		d.Lanes = append(d.Lanes, d.say(a.NameIn(d.log)))
+func (d *diagram) lanes(hosts []actor.Actor, log *history.Log) {
+	d.actors = hosts
+	for lane, a := range hosts {
+		d.Lanes = append(d.Lanes, d.say(a.NameIn(log)))
 		if a.Kind == actor.Server {
 			d.Servers = append(d.Servers, lane)
 		}
@@ -119,49 +112,32 @@ func (d *diagram) lanes(moments []travel.Moment, steps []reports.Step) {
 }
 
 func (d *diagram) trees(moments []travel.Moment) {
-	for _, tree := range owners(moments, actor.Tree) {
+	for _, tree := range travel.Owners(moments, actor.Tree) {
 		d.Trees = append(d.Trees, d.say(tree.String()))
 	}
 }
 
-// owners returns the actors of a kind that ever have a value.
-func owners(moments []travel.Moment, kind actor.Kind) (all []actor.Actor) {
-	for _, m := range moments {
-		for _, c := range m.Changes {
-			if c.Owner.Kind == kind && !slices.Contains(all, c.Owner) {
-				all = append(all, c.Owner)
-			}
-		}
-	}
-	return actor.Sorted(all)
-}
-
 func (d *diagram) laneOf(host string) int { return slices.Index(d.Lanes, d.say(host)) }
 
-// barKinds are the states that are drawn as bars, with their classes in the style sheet.
+// barKinds are the classes of bars in the style sheet.
 var barKinds = map[actor.State]string{
-	actor.FaultActive: "fault", actor.Holding: "hold", actor.InSession: "session", actor.SessionOverdue: "overdue",
-	actor.Leading: "leading", actor.Following: "following", actor.Looking: "looking", actor.Down: "down", actor.Value: "value",
+	actor.FaultActive: "fault", actor.Holding: "hold", actor.Elected: "hold", actor.InSession: "session", actor.SessionOverdue: "overdue",
+	actor.Leading: "leading", actor.Following: "following", actor.Looking: "looking", actor.Down: "down", actor.Exited: "exited", actor.Value: "value",
 }
 
-// bars are the values of a state that a reader wants to see over time.
-func (d *diagram) bars(moments []travel.Moment) []bar {
+func (d *diagram) bars(bars []travel.Bar) []bar {
 	all := []bar{}
 	var faults rows
-	for _, s := range travel.Spans(moments) {
-		kind, lane := barKinds[s.State], d.laneOf(s.Of)
-		if kind == "" || lane < 0 {
+	for _, b := range bars {
+		drawn := bar{Lane: slices.Index(d.actors, b.Host), Kind: barKinds[b.State], From: b.From, To: b.To}
+		if drawn.Lane < 0 {
 			continue
 		}
-		b := bar{Lane: lane, Kind: kind, From: s.From, To: s.To, Text: d.say(s.Now)}
-		if s.State == actor.FaultActive {
-			fault := moments[s.From].Fact.Fault
-			if d.custom || fault.Who.Kind == "it" {
-				fault = reports.Resolved(moments[s.From].Fact)
-			}
-			b.Text, b.On, b.Row = d.say(actor.NamedFault(d.log, fault).Short()), d.targets(fault, moments[s.From].Fact.Hosts), faults.take(s)
+		drawn.Text = d.say(b.Text)
+		if b.State == actor.FaultActive {
+			drawn.On, drawn.Row = d.lanesOf(b.Hit), faults.take(b)
 		}
-		all = append(all, b)
+		all = append(all, drawn)
 	}
 	return all
 }
@@ -169,8 +145,8 @@ func (d *diagram) bars(moments []travel.Moment) []bar {
 // rows say up to which event each is taken.
 type rows []int
 
-// take returns the lowest row that is free for a span.
-func (r *rows) take(s travel.Span) int {
+// take returns the lowest row that is free for a bar.
+func (r *rows) take(s travel.Bar) int {
 	i := slices.IndexFunc(*r, func(end int) bool { return end <= s.From })
 	if i < 0 {
 		i, *r = len(*r), append(*r, 0)
@@ -179,23 +155,11 @@ func (r *rows) take(s travel.Span) int {
 	return i
 }
 
-// targets are the lanes that a fault names. If it names a role, they are those of the hosts that it hit, or of all
-// servers if that is not recorded.
-func (d *diagram) targets(fault *history.Fault, hit *history.Hosts) []int {
-	on := []int{}
-	for _, host := range fault.Named() {
-		if lane := d.laneOf(actor.TargetName(d.log, host)); lane >= 0 {
-			on = append(on, lane)
-		}
-	}
-	if len(on) > 0 {
-		return on
-	}
+func (d *diagram) lanesOf(hosts []actor.Actor) (lanes []int) {
 	for lane, a := range d.actors {
-		isServer := a.Kind == actor.Server && (hit == nil || slices.Contains(hit.Servers, a.Number))
-		if isServer || a.Kind == actor.Client && hit != nil && slices.Contains(hit.Clients, a.Number) {
-			on = append(on, lane)
+		if slices.Contains(hosts, a) {
+			lanes = append(lanes, lane)
 		}
 	}
-	return on
+	return lanes
 }

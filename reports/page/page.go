@@ -27,7 +27,7 @@ var (
 
 // parse makes a template that can show a reports.Table.
 func parse(name, text string) *template.Template {
-	return template.Must(template.New(name).Funcs(template.FuncMap{"say": view{}.Say, "hasPrefix": strings.HasPrefix, "checks": correct.Checker}).Parse(tableLayout + text))
+	return template.Must(template.New(name).Funcs(template.FuncMap{"say": view{}.Say, "hasPrefix": strings.HasPrefix, "checks": correct.Purpose}).Parse(tableLayout + text))
 }
 
 // Write writes the finding as a page. The same finding gives the same bytes.

@@ -312,9 +312,10 @@ function show(event, scroll) {
   find("moment").value = view.event;
   const line = find("event"), was = state(view.event), nth = data.story.indexOf(view.event);
   line.textContent = `${seconds(data.at[view.event])}  ${word(data.text[view.event])}`;
-  line.append(element("span", `  (event ${view.event + 1} of ${count}${nth < 0 ? "" : ", step " + (nth + 1) + " of the timeline"})`, "hint"));
+  line.append(element("span", `(event ${view.event + 1} of ${count}${nth < 0 ? "" : ", step " + (nth + 1) + " of the timeline"})`, "hint"));
   line.className = wrong.has(view.event) ? "wrong" : "";
-  const lanes = data.lanes.map(word), all = [...was.now.keys()].filter(of => lanes.includes(of)).sort((a, b) => lanes.indexOf(a) - lanes.indexOf(b));
+  const lanes = data.lanes.map(word), own = lanes[data.lane[view.event]];
+  const all = [own, ...lanes.filter(of => of !== own)].filter(of => was.now.has(of)); // the event's host comes first
   find("state").replaceChildren(...all.filter(of => was.now.get(of).size || [...was.before.keys()].some(k => k.startsWith(of + "\n"))).map(of => card(of, was.now.get(of), was.before)));
   if (data.messages) find("state").append(inFlight(data.at[view.event]));
   tree(was);
@@ -329,6 +330,42 @@ function step(by, among) {
   let i = view.event + by;
   while (i >= 0 && i < count && (among && !among.has(i) || lane >= 0 && data.lane[i] !== lane)) i += by;
   if (i >= 0 && i < count) show(i, true);
+}
+
+// ---- addresses: #step-3 is a step of the timeline, and #event-57 any event
+
+const opening = data.wrong.length ? data.wrong[data.wrong.length - 1] : firstStep;
+
+// eventAt returns the event that an address names, if any.
+function eventAt(hash) {
+  const [, kind, n] = /^#(step|event)-([1-9]\d*)$/.exec(hash) ?? [];
+  return kind === "step" ? data.story[n - 1] : n <= count ? n - 1 : undefined;
+}
+
+// remember puts the event that is shown into the address. Moving within the diagram adds nothing to the browser's history.
+function remember() {
+  if (view.event === (eventAt(location.hash) ?? opening)) return;
+  const nth = data.story.indexOf(view.event);
+  history.replaceState(null, "", nth < 0 ? `#event-${view.event + 1}` : `#step-${nth + 1}`);
+}
+
+let departure; // the link that was followed last, and the address at that time
+
+function leave(link, click) {
+  if (click.ctrlKey || click.metaKey || click.shiftKey) return; // it opens elsewhere
+  if (link.hash === location.hash) arrive(); else departure = { link, hash: location.hash };
+}
+
+// arrive shows the event of the address, and moves the focus to the diagram. Back at the link, the focus returns to it.
+function arrive() {
+  const event = eventAt(location.hash), isBack = departure?.hash === location.hash;
+  if (event !== undefined || isBack) show(event ?? opening, true);
+  if (event !== undefined) {
+    find("diagram").scrollIntoView();
+    find("scroller").focus({ preventScroll: true });
+  } else if (isBack) {
+    departure.link.focus({ preventScroll: true });
+  }
 }
 
 // ---- what the reader does
@@ -354,11 +391,21 @@ function listen() {
     e.preventDefault();
     keys[e.key]();
   });
-  for (const b of document.querySelectorAll("[data-event]")) b.addEventListener("click", () => { show(Number(b.dataset.event), true); find("travel").scrollIntoView(); });
-  for (const [what, paper] of [["beforeprint", true], ["afterprint", false]]) addEventListener(what, () => { view.paper = paper; draw(); });
-  matchMedia("print").addEventListener("change", e => { view.paper = e.matches; draw(); });
+  for (const what of ["click", "change", "keyup"]) on("picture", what, remember);
+  for (const a of document.querySelectorAll("a.moment")) a.addEventListener("click", e => leave(a, e));
+  addEventListener("hashchange", arrive);
+  for (const [what, paper] of [["beforeprint", true], ["afterprint", false]]) addEventListener(what, () => { view.paper = paper; fit(); });
+  matchMedia("print").addEventListener("change", e => { view.paper = e.matches; fit(); });
   let width = innerWidth;
   addEventListener("resize", () => { if (innerWidth !== width) { width = innerWidth; fit(); } });
+}
+
+// relocate makes the commands name the folder in which the page is now, so that they work for a copy.
+function relocate() {
+  if (location.protocol !== "file:" || location.host) return;
+  const path = decodeURIComponent(location.pathname).replace(/\/[^/]*$/, "").replace(/^\/([A-Za-z]:)/, "$1");
+  const quoted = /^[\w@+=:,./-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`;
+  for (const e of document.querySelectorAll(".folder")) e.textContent = quoted;
 }
 
 function copying() {
@@ -369,9 +416,10 @@ function copying() {
     () => { getSelection().selectAllChildren(find("command")); find("copy").textContent = "Selected"; })); // it may not be allowed
 }
 
+relocate();
 copying();
 if (count) {
-  for (const e of document.querySelectorAll(".tools, .drawing, .legend, .travel")) e.hidden = false;
+  for (const e of document.querySelectorAll(".tools, .views")) e.hidden = false;
   find("sent").hidden = !data.messages;
   find("known").hidden = !data.pasts;
   find("moment").max = count - 1;
@@ -379,5 +427,6 @@ if (count) {
   names();
   fit();
   listen();
-  show(data.wrong.length ? data.wrong[data.wrong.length - 1] : firstStep);
+  show(opening);
+  arrive();
 }

@@ -125,7 +125,7 @@ func aCampaign(s string) *reports.Campaign {
 	absent := found
 	absent.Absent = true
 	return &reports.Campaign{
-		Scenarios: []string{s}, Bugs: []string{s}, Strategy: s, Runs: 100, Verdicts: map[string]int{s: 97, "fail": 3}, Doubts: []string{s}, Account: s,
+		Scenarios: []string{s}, Bugs: []string{s}, Strategy: s, Runs: 100, Verdicts: map[string]int{s: 97, "fail": 3}, Doubts: []string{s}, Summary: s, Account: s,
 		Card:     reports.Table{Head: []string{s}, Rows: [][]string{{"FOUND " + s}}, Notes: []string{s}},
 		Findings: []reports.Entry{found, absent}, Planted: []reports.Entry{found}, Faults: map[string]outcome.Totals{s: {Armed: 4, Fired: 3, Mattered: 2, Refused: 1}},
 		Properties: []reports.Property{{Rule: s, Standing: reports.Failed, Runs: 100, Threatened: 9, Broken: 3}, {Rule: s, Threat: s, Standing: reports.NeverThreatened}},

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/reports/travel"
 )
 
 // source is the code around one call of a step's stack.
@@ -19,7 +20,7 @@ type source struct {
 const maxSources = 4
 
 // Sources returns the code of a step's call site, innermost call first.
-func (v view) Sources(s step) (all []source) {
+func (v view) Sources(s travel.Step) (all []source) {
 	a := v.F.Outcome.History.Annotations
 	stack := a.Stack(s.Stack)
 	for _, l := range stack[:min(len(stack), maxSources)] {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"html/template"
 	"maps"
-	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -22,10 +21,10 @@ type view struct {
 	Script template.JS
 
 	F       reports.Finding
-	Against []string // the checkers that found something
-	Content []string // those that looked, and did not
-	Steps   []step
-	Long    []step // empty if it has no more than Steps
+	Against []outcome.Check // the checkers that found something
+	Content []outcome.Check // those that looked, and did not
+	Steps   []travel.Step
+	Long    []travel.Step // empty if it has no more than Steps
 	Why     []reason
 	Answer  []outcome.Mismatch // what a client was told, where that is wrong, and what it should have been
 	Plan    string
@@ -34,17 +33,9 @@ type view struct {
 	Cycle   *cycle
 }
 
-// step is one sentence of the story.
-type step struct {
-	reports.Step
-	Mark   string
-	Event  int // among all
-	Number int // in the story, from 1
-}
-
 // reason is one of the events that contradict each other.
 type reason struct {
-	step
+	travel.Step
 	Changed  []changed
 	Believes []changed // what who did it thought
 }
@@ -53,21 +44,16 @@ type reason struct {
 type changed struct{ Of, What, Before, After string }
 
 func look(f reports.Finding) view {
-	steps := reports.Story(f)
-	moments := withSteps(travel.Moments(f), steps, f.Outcome.History)
-	v := view{F: f, Answer: f.Finding.Mismatches, Plan: indented(f.Outcome.Plan), Diagram: draw(f, moments, steps)}
+	model := travel.ModelOf(f)
+	moments := model.Moments
+	v := view{F: f, Steps: model.Steps, Answer: f.Finding.Mismatches, Plan: indented(f.Outcome.Plan), Diagram: draw(f, model)}
 	for _, c := range f.Outcome.Checks {
 		switch {
 		case len(c.Findings) > 0:
-			v.Against = append(v.Against, c.Name)
+			v.Against = append(v.Against, c)
 		case c.Examined > 0:
-			v.Content = append(v.Content, c.Name)
+			v.Content = append(v.Content, c)
 		}
-	}
-	for i, s := range steps {
-		event := momentOf(moments, s)
-		v.Steps = append(v.Steps, step{s, reports.Mark(s, steps), event, i + 1})
-		v.Diagram.Story = append(v.Diagram.Story, event)
 	}
 	v.Long = longStory(f, v.Steps)
 	v.Cycle = cycleOf(f.Finding.Transactions)
@@ -78,25 +64,25 @@ func look(f reports.Finding) view {
 }
 
 // reasons tells of each contradicting event what it changed, and what was believed by who did it.
-func reasons(steps []step, moments []travel.Moment) (all []reason) {
+func reasons(steps []travel.Step, moments []travel.Moment) (all []reason) {
 	state, next := travel.State{}, 0
 	for _, s := range steps {
 		if !s.Contradiction {
 			continue
 		}
-		for ; next < s.Event; next++ {
+		for ; next < s.Moment; next++ {
 			state.Apply(moments[next].Changes)
 		}
-		all = append(all, reasonOf(s, moments[s.Event], state))
+		all = append(all, reasonOf(s, moments[s.Moment], state))
 	}
 	return all
 }
 
-func reasonOf(s step, m travel.Moment, before travel.State) reason {
-	r, then := reason{step: s}, travel.State{m.Host: maps.Clone(before[m.Host])}
+func reasonOf(s travel.Step, m travel.Moment, before travel.State) reason {
+	r, then := reason{Step: s}, travel.State{m.Host: maps.Clone(before[m.Host])}
 	then.Apply(m.Changes)
 	for _, c := range m.Changes {
-		if !travel.Passing(c) && c.State != actor.Holding && c.State != actor.Leased {
+		if !travel.Passing(c) && c.State != actor.Holding && c.State != actor.Elected && c.State != actor.Leased {
 			r.Changed = append(r.Changed, changed{c.Of, c.What, before[c.Of][c.What], c.Now})
 		}
 	}
@@ -148,11 +134,6 @@ func (view) Lines(diff string) (all []line) {
 
 // Drawn reports whether a paragraph of an explanation is to be shown as it is.
 func (view) Drawn(paragraph string) bool { return strings.HasPrefix(paragraph, "\t") }
-
-// Draws reports whether the diagram has a bar of a kind.
-func (v view) Draws(kind string) bool {
-	return slices.ContainsFunc(v.Diagram.Bars, func(b bar) bool { return b.Kind == kind })
-}
 
 // Aftermath says what followed from the finding.
 func (v view) Aftermath() []string { return reports.Aftermath(v.F.Finding, v.F.Outcome) }

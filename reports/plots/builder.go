@@ -5,15 +5,19 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/reports/internal/actor"
+	"github.com/zoobreak/zoobreak/reports/travel"
 )
 
 // builder turns evidence into marks.
 type builder struct{ *chart }
 
 // add records a mark, if its row and a part of its time are shown.
-func (b *builder) add(k kind, who source, from, to clock.Instant) { b.addNamed(k, who, from, to, "") }
+func (b *builder) add(k kind, who actor.Actor, from, to clock.Instant) {
+	b.addNamed(k, who, from, to, "")
+}
 
-func (b *builder) addNamed(k kind, who source, from, to clock.Instant, name string) {
+func (b *builder) addNamed(k kind, who actor.Actor, from, to clock.Instant, name string) {
 	from = min(max(from, 0), b.end)
 	to = min(max(to, from), b.end)
 	if row, ok := b.rowOf[who]; ok && b.axis.shows(seconds(from), seconds(to)) {
@@ -21,33 +25,27 @@ func (b *builder) addNamed(k kind, who source, from, to clock.Instant, name stri
 	}
 }
 
-// servers shows when each server ran, and when it led.
-func (b *builder) servers(facts []history.Fact) {
-	up, leads := newIntervals[source](), newIntervals[source]()
-	for i := range facts {
-		f := &facts[i]
-		who := source{serverRank, f.Server}
-		switch f.Kind {
-		case history.Started:
-			up.begin(who, f.At)
-		case history.Stopped, history.Halted:
-			up.end(who, f.At)
-			leads.end(who, f.At)
-		case history.Role:
-			leads.end(who, f.At)
-			if f.Upgrade(); f.Role == history.Leading {
-				leads.begin(who, f.At)
-			}
+// barKinds are the states that a timeline draws.
+var barKinds = map[actor.State]kind{
+	actor.Holding: belief, actor.Elected: elected, actor.InSession: session,
+	actor.Leading: leading, actor.Following: running, actor.Looking: running,
+}
+
+func (b *builder) bars(bars []travel.Bar) {
+	for _, bar := range bars {
+		switch k, drawn := barKinds[bar.State]; {
+		case k == belief || k == elected:
+			b.addNamed(k, bar.Host, bar.Start, bar.End, bar.Text)
+		case drawn:
+			b.add(k, bar.Host, bar.Start, bar.End)
 		}
 	}
-	b.addIntervals(running, up)
-	b.addIntervals(leading, leads)
 }
 
 // requests shows how long each request took. An error code of the service is a reply like any other.
 func (b *builder) requests(ops []history.Op) {
 	for _, op := range requestsOf(ops) {
-		switch who := sourceOf(op.Client); {
+		switch who := actor.Process(op.Client); {
 		case op.Return == 0:
 			b.add(failed, who, op.CallAt, b.end)
 		case op.Status == history.Unknown || op.Status == history.Fail && op.Code == 0:
@@ -55,13 +53,6 @@ func (b *builder) requests(ops []history.Op) {
 		default:
 			b.add(request, who, op.CallAt, op.ReturnAt)
 		}
-	}
-}
-
-func (b *builder) addIntervals(k kind, iv *intervals[source]) {
-	iv.endAll(b.end)
-	for _, v := range iv.all {
-		b.add(k, v.key, v.from, v.to)
 	}
 }
 
@@ -74,10 +65,10 @@ func (b *builder) instants(ops []history.Op) {
 		op := &ops[i]
 		k, at, ok := point(op)
 		if ok {
-			b.add(k, sourceOf(op.Client), at, at)
+			b.add(k, actor.Process(op.Client), at, at)
 		}
 		if ok && op.Kind == history.EffectWrite && op.ReturnAt.Sub(op.CallAt) >= lateWrite {
-			b.add(request, sourceOf(op.Client), op.CallAt, at)
+			b.add(request, actor.Process(op.Client), op.CallAt, at)
 		}
 	}
 }
@@ -107,40 +98,4 @@ func effect(op *history.Op) kind {
 		return accepted
 	}
 	return unanswered
-}
-
-// intervals pairs beginnings with ends by key, in order of beginning.
-type intervals[K comparable] struct {
-	all  []interval[K]
-	open map[K][]int
-}
-
-type interval[K comparable] struct {
-	key      K
-	from, to clock.Instant
-}
-
-func newIntervals[K comparable]() *intervals[K] { return &intervals[K]{open: map[K][]int{}} }
-
-func (s *intervals[K]) begin(key K, at clock.Instant) {
-	s.open[key] = append(s.open[key], len(s.all))
-	s.all = append(s.all, interval[K]{key: key, from: at, to: clock.Never})
-}
-
-// end closes the oldest open interval of the key, if there is one.
-func (s *intervals[K]) end(key K, at clock.Instant) {
-	if waiting := s.open[key]; len(waiting) > 0 {
-		s.all[waiting[0]].to = at
-		s.open[key] = waiting[1:]
-	}
-}
-
-// endAll closes what is still open.
-func (s *intervals[K]) endAll(at clock.Instant) {
-	for i := range s.all {
-		if s.all[i].to == clock.Never {
-			s.all[i].to = at
-		}
-	}
-	clear(s.open)
 }

@@ -8,7 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/reports/internal/actor"
+	"github.com/zoobreak/zoobreak/reports/travel"
 )
 
 // drawCalls draws each call of the timeline as an arrow from the row of its sender to that of its receiver.
@@ -25,15 +26,14 @@ func (l lanes) drawCalls(calls []peerCall) {
 
 // peerCall is a step in which one process calls another, as over HTTP.
 type peerCall struct {
-	from, to source
+	from, to actor.Actor
 	at       clock.Instant
 }
 
-func callsIn(story []reports.Step, log *history.Log) (all []peerCall) {
+func callsIn(story []travel.Step) (all []peerCall) {
 	for _, s := range story {
-		from, to := hostOf(s, log), hostOf(reports.Step{Actor: s.Target}, log)
-		if s.Between && from.number > 0 && to.number > 0 && from != to {
-			all = append(all, peerCall{from, to, s.At})
+		if s.Between && s.Place.IsProcess() && s.Target.IsProcess() && s.Place != s.Target {
+			all = append(all, peerCall{s.Place, s.Target, s.At})
 		}
 	}
 	return all
@@ -48,9 +48,9 @@ func (b *builder) calls(log *history.Log) {
 		switch {
 		case c.OneWay:
 		case c.Answered == clock.Never:
-			b.add(failed, sourceOf(c.From), c.Sent, c.Sent)
+			b.add(failed, actor.Process(c.From), c.Sent, c.Sent)
 		default:
-			b.add(request, sourceOf(c.From), c.Sent, c.Answered)
+			b.add(request, actor.Process(c.From), c.Sent, c.Answered)
 		}
 	}
 }

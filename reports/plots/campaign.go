@@ -74,7 +74,7 @@ func firstFailures(c *reports.Campaign, f Format) ([]byte, error) {
 		for _, e := range found {
 			g.Series = append(g.Series, Series{Name: label(e), Points: foundWithin(s.Waits[e.Finding.Signature], s.Failing.Of), Line: true})
 		}
-		if len(s.Waits) > 0 {
+		if len(s.Waits) > 0 && s.Failing.Of > 1 { // one run gives no curve
 			rows = append(rows, []Graph{g})
 		}
 	}
@@ -105,7 +105,7 @@ func foundWithin(w *reports.Waits, runs int) []Point {
 
 func shrinking(c *reports.Campaign, f Format) ([]byte, error) {
 	found, remark := foremost(c)
-	if !slices.ContainsFunc(found, func(e reports.Entry) bool { return len(e.Shrinking) > 0 }) {
+	if !slices.ContainsFunc(found, func(e reports.Entry) bool { return len(e.Shrinking) > 1 }) {
 		return nil, nil
 	}
 	g := Graph{Title: "Shrink progress" + remark, X: Axis{Label: "runs of shrinking"}, Y: Axis{Label: "faults and operations", Log: true, Least: 1}}
@@ -135,13 +135,18 @@ func strikes(c *reports.Campaign, f Format) ([]byte, error) {
 
 // recoveries has a curve for each cause: which share of its outages was over by when.
 func recoveries(c *reports.Campaign, f Format) ([]byte, error) {
-	if len(c.Recovery) == 0 {
-		return nil, nil
-	}
 	leader, commit := Panel{Title: "From the loss of a leader to the next one"}, Panel{Title: "To the first commit of that leader"}
 	for _, r := range c.Recovery {
-		leader.Curves = append(leader.Curves, Curve{r.Title(), r.Leader})
-		commit.Curves = append(commit.Curves, Curve{r.Title(), r.Commit})
+		if len(r.Leader) > 0 { // a custom service need not say who leads, or what it commits
+			leader.Curves = append(leader.Curves, Curve{r.Title(), r.Leader})
+			commit.Curves = append(commit.Curves, Curve{r.Title(), r.Commit})
+		}
+	}
+	switch {
+	case len(leader.Curves) == 0:
+		return nil, nil
+	case !slices.ContainsFunc(commit.Curves, func(c Curve) bool { return len(c.Times) > 0 }):
+		return Shares(f, leader)
 	}
 	return Shares(f, leader, commit)
 }

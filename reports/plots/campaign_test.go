@@ -18,10 +18,10 @@ func TestPlotsOfACampaign(t *testing.T) {
 	}
 	const s = "</text><script>"
 	c := &reports.Campaign{
-		Runs: 1, Findings: []reports.Entry{{ID: s, Finding: outcome.Finding{Signature: s}, Shrinking: []reports.ShrinkStep{{}}}},
-		Strategies: []reports.Strategy{{Name: s, Waits: map[string]*reports.Waits{s: {Runs: outcome.Spread{1: 1}}}}},
+		Runs: 1, Findings: []reports.Entry{{ID: s, Finding: outcome.Finding{Signature: s}, Shrinking: []reports.ShrinkStep{{}, {}}}},
+		Strategies: []reports.Strategy{{Name: s, Failing: reports.Share{Of: 2}, Waits: map[string]*reports.Waits{s: {Runs: outcome.Spread{1: 1}}}}},
 		Faults:     map[string]outcome.Totals{s: {}, "kill": {}}, Coverage: reports.Coverage{Phases: []string{s}, Strikes: map[string][]int{s: {417, 2}}},
-		Recovery: []reports.Recovery{{Cause: s}}, Costs: []reports.Cost{{}},
+		Recovery: []reports.Recovery{{Cause: s, Leader: outcome.Spread{0: 1}}}, Costs: []reports.Cost{{}},
 	}
 	for _, f := range []Format{Inline, SVG, PNG} {
 		one, err := Campaign(c, f)
@@ -35,7 +35,10 @@ func TestPlotsOfACampaign(t *testing.T) {
 		}
 		require.Equal(t, f != PNG, bytes.Contains(one["faults-by-state"], []byte(">417<")))
 	}
-	none, err := Campaign(&reports.Campaign{}, SVG)
+	none, err := Campaign(&reports.Campaign{
+		Findings: []reports.Entry{{Shrinking: []reports.ShrinkStep{{}}}}, Recovery: []reports.Recovery{{Outages: 2}},
+		Strategies: []reports.Strategy{{Failing: reports.Share{Shown: 1, Of: 1}, Waits: c.Strategies[0].Waits}},
+	}, SVG)
 	require.NoError(t, err)
 	require.Empty(t, none)
 }

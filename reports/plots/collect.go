@@ -8,6 +8,8 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/reports/internal/actor"
+	"github.com/zoobreak/zoobreak/reports/travel"
 )
 
 // Limits that keep a drawing readable and its file small.
@@ -27,7 +29,7 @@ type mark struct {
 // chart is what a timeline shows.
 type chart struct {
 	rows       []string
-	rowOf      map[source]int
+	rowOf      map[actor.Actor]int
 	hiddenRows int
 	end        clock.Instant // of the run
 	axis       timeAxis
@@ -38,37 +40,23 @@ type chart struct {
 	kept       [kinds]int
 }
 
-// source is the host that a row belongs to.
-type source struct{ rank, number int }
-
-const clientRank, serverRank = 1, 2
-
-// sourceOf returns whose row has the operations of a client number. Guest servers record under negative numbers.
-func sourceOf(client int) source {
-	if client < 0 {
-		return source{serverRank, -client}
-	}
-	return source{clientRank, client}
-}
-
 func seconds(i clock.Instant) float64 { return float64(i) / 1e9 }
 
 func logOf(o *outcome.Outcome) *history.Log { return cmp.Or(o.History, &history.Log{}) }
 
-func collect(o *outcome.Outcome, v violation) *chart {
+func collect(o *outcome.Outcome, model *travel.Model, v violation) *chart {
 	c, log := &chart{end: lastInstant(o)}, logOf(o)
 	c.faults = faultsOf(log, c.end)
 	c.axis = axisAround(c.instantsToShow(log, v), seconds(c.end))
-	c.assignRows(log, v)
+	c.assignRows(log, model.Hosts)
 	labels := textStyle(plainText).Width("faults")
 	for _, name := range c.rows {
 		labels = max(labels, textStyle(plainText).Width(name))
 	}
 	c.axis.spread(edge+labels+6, width-edge)
 	b := builder{c}
-	b.servers(log.Facts)
-	b.sessions(log)
-	b.beliefs(log)
+	b.bars(model.Bars)
+	b.expiries(log)
 	b.requests(log.Ops)
 	b.instants(log.Ops)
 	b.calls(log)
@@ -95,40 +83,16 @@ func (c *chart) instantsToShow(log *history.Log, v violation) []float64 {
 	return all
 }
 
-// assignRows gives a row to each client and then each server. The probe has one only if it is part of the violation.
-func (c *chart) assignRows(log *history.Log, v violation) {
-	seen := map[source]bool{}
-	for i := range log.Ops {
-		seen[sourceOf(log.Ops[i].Client)] = true
-	}
-	for i := range log.Facts {
-		if s := log.Facts[i].Server; s > 0 {
-			seen[source{serverRank, s}] = true
-		}
-		seen[sourceOf(log.Facts[i].Client)] = true
-	}
-	if probe := sourceOf(0); !slices.ContainsFunc(v.steps, func(s keyStep) bool { return s.who == probe }) {
-		delete(seen, probe)
-	}
-	all := make([]source, 0, len(seen))
-	for s := range seen { //tidy:order-free sorted below
-		all = append(all, s)
-	}
-	slices.SortFunc(all, func(a, b source) int { return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.number, b.number)) })
+// assignRows gives a row to each of the hosts that is a process.
+func (c *chart) assignRows(log *history.Log, hosts []actor.Actor) {
+	all := slices.DeleteFunc(slices.Clone(hosts), func(a actor.Actor) bool { return !a.IsProcess() })
 	shown := all[:min(len(all), maxRows)]
 	c.hiddenRows = len(all) - len(shown)
-	c.rowOf = map[source]int{}
-	for i, s := range shown {
-		c.rowOf[s] = i
-		c.rows = append(c.rows, shownUpTo(s.label(log), 24))
+	c.rowOf = map[actor.Actor]int{}
+	for i, a := range shown {
+		c.rowOf[a] = i
+		c.rows = append(c.rows, shownUpTo(a.NameIn(log), 24))
 	}
-}
-
-func (s source) label(log *history.Log) string {
-	if s.rank == clientRank {
-		return log.HostName(s.number)
-	}
-	return log.HostName(history.ServerAsClient(s.number))
 }
 
 // lastInstant is the end of the run, never zero.

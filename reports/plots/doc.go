@@ -7,8 +7,8 @@
 // Does not own: any judgement, and no text reports; those are in package reports, which
 // does without a plotting library.
 //
-// May import: history/outcome, history, wire and clock for values; reports and its actors, for the steps
-// of a finding and the figures of a campaign; gonum.org/v1/plot.
+// May import: history/outcome, history, wire and clock for values; reports and its actors, and reports/travel
+// for the steps and bars of a finding; gonum.org/v1/plot.
 //
 // Start reading at: TimelineOf, then collect; for the others Graph.
 package plots

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
@@ -21,7 +22,7 @@ func (l lanes) bottom() vg.Length { return l.top - rowHeight*vg.Length(len(l.row
 func (l lanes) middle(row int) vg.Length { return l.top - rowHeight*(vg.Length(row)+0.63) }
 
 // middleOf is that of a host's row. A step without one is shown among the faults.
-func (l lanes) middleOf(who source) vg.Length {
+func (l lanes) middleOf(who actor.Actor) vg.Length {
 	if row, shown := l.rowOf[who]; shown {
 		return l.middle(row)
 	}

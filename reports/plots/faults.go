@@ -1,7 +1,6 @@
 package plots
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -9,8 +8,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
+	"github.com/zoobreak/zoobreak/reports/travel"
 )
 
 const (
@@ -22,61 +21,17 @@ const (
 type faultBar struct {
 	name     string
 	from, to float64
-	hit      []source
+	hit      []actor.Actor
 }
 
-// faultsOf returns the faults in the order in which they began. One without an end lasts until all faults end, or the run.
+// faultsOf returns the faults of a run that ends at an instant.
 func faultsOf(log *history.Log, end clock.Instant) (all []faultBar) {
-	healing := slices.IndexFunc(log.Facts, func(f history.Fact) bool { return f.Kind == history.Healed })
-	for _, s := range log.FaultSpans() {
-		from, to := min(max(s.On.At, 0), end), min(s.End(), end)
-		if s.Off == nil && healing >= 0 && log.Facts[healing].Seq > s.On.Seq {
-			to = min(to, log.Facts[healing].At)
+	for _, f := range travel.FaultsOf(log) {
+		from, to := min(max(f.On.At, 0), end), end
+		if f.Off != nil {
+			to = min(max(f.Off.At, from), end)
 		}
-		name := actor.NamedFault(log, reports.Resolved(s.On)).Short()
-		if s.On.Fault.Who.Kind == "leader" && reports.Resolved(s.On).Who != s.On.Fault.Who {
-			name += " (the leader)"
-		}
-		all = append(all, faultBar{shownUpTo(name, 60), seconds(from), seconds(max(from, to)), hitBy(s.On)})
-	}
-	all = append(all, backoffs(log.Facts, end)...)
-	slices.SortStableFunc(all, func(a, b faultBar) int { return cmp.Compare(a.from, b.from) })
-	return all
-}
-
-// backoffs returns the times in which connections stayed silent after a partition. They explain why it lasted beyond its end.
-func backoffs(facts []history.Fact, end clock.Instant) (all []faultBar) {
-	silent := false
-	for i := range facts {
-		switch f := &facts[i]; {
-		case f.Kind == history.BackoffBegan && !silent:
-			all = append(all, faultBar{name: "TCP waits to retransmit", from: seconds(f.At), to: seconds(end)})
-			silent = true
-		case f.Kind == history.BackoffEnded && silent:
-			all[len(all)-1].to = seconds(f.At)
-			silent = false
-		}
-	}
-	return all
-}
-
-// hitBy returns the hosts that a fault names, or else those that it chose.
-func hitBy(on *history.Fact) (all []source) {
-	for _, t := range on.Fault.Named() {
-		if t.Kind == "server" {
-			all = append(all, source{serverRank, t.Index})
-		} else {
-			all = append(all, source{clientRank, t.Index})
-		}
-	}
-	if len(all) > 0 || on.Hosts == nil {
-		return all
-	}
-	for _, n := range on.Hosts.Servers {
-		all = append(all, source{serverRank, n})
-	}
-	for _, n := range on.Hosts.Clients {
-		all = append(all, source{clientRank, n})
+		all = append(all, faultBar{shownUpTo(f.Name, 60), seconds(from), seconds(to), f.Hit})
 	}
 	return all
 }

@@ -52,6 +52,9 @@ func Measures(o *outcome.Outcome, f Format) ([]byte, error) {
 	})
 }
 
+// HasMeasures reports whether a run has recorded requests. Without any, Measures draws empty axes.
+func HasMeasures(o *outcome.Outcome) bool { return len(requestsOf(logOf(o).Ops)) > 0 }
+
 func panelsOf(graphs []Graph, faults []faultBar, a timeAxis) (all []*plot.Plot, err error) {
 	for _, g := range graphs {
 		g.X = Axis{Least: a.from(), Most: a.to()}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/reports"
+	"github.com/zoobreak/zoobreak/reports/travel"
 )
 
 // Sizes of the drawing. Its height grows with the number of rows.
@@ -34,8 +35,29 @@ func Timeline(o *outcome.Outcome, f Format) ([]byte, error) {
 // TimelineOf draws the time that leads to a finding: the faults by name, a row for each host, and the steps that violate
 // the rule, with the numbers that they have in the report. An outcome without a history gives empty axes.
 func TimelineOf(finding reports.Finding, f Format) ([]byte, error) {
-	v := violationOf(finding)
-	c := collect(finding.Outcome, v)
+	return NewTimeline(finding).Draw(f)
+}
+
+// TimelinePlot is the layout of a timeline, which is the same in each format.
+type TimelinePlot struct {
+	finding   reports.Finding
+	violation violation
+	chart     *chart
+}
+
+// NewTimeline lays out what TimelineOf draws.
+func NewTimeline(finding reports.Finding) TimelinePlot {
+	model := travel.ModelOf(finding)
+	v := violationOf(finding, model.Steps)
+	return TimelinePlot{finding, v, collect(finding.Outcome, model, v)}
+}
+
+// Empty reports whether the run has recorded nothing to draw.
+func (p TimelinePlot) Empty() bool { return len(p.chart.rows)+len(p.chart.faults) == 0 }
+
+// Draw returns the picture.
+func (p TimelinePlot) Draw(f Format) ([]byte, error) {
+	finding, v, c := p.finding, p.violation, p.chart
 	strip, key := newFaultStrip(c.faults, c.axis), newLegend(c)
 	title, subtitle := runTitle(finding.Outcome), extent(c.axis, seconds(c.end), strip)
 	if finding.Finding.Rule != "" {

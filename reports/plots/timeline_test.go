@@ -8,6 +8,7 @@ import (
 	"image/png"
 	"io"
 	"math"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -18,6 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -69,7 +71,7 @@ func busyRun() *outcome.Outcome {
 	return &outcome.Outcome{Scenario: "zk-lock", Seed: "42", Verdict: outcome.Fail, VirtualNS: int64(30 * time.Second), History: l}
 }
 
-func chartOf(o *outcome.Outcome) *chart { return collect(o, violation{}) }
+func chartOf(o *outcome.Outcome) *chart { return NewTimeline(reports.Finding{Outcome: o}).chart }
 
 func svgOf(t require.TestingT, o *outcome.Outcome) string {
 	b, err := Timeline(o, SVG)
@@ -191,8 +193,8 @@ func TestIntervals(t *testing.T) {
 	for k, want := range map[kind][][2]clock.Instant{
 		belief:  {{ms(2100), ms(8410)}, {ms(6400), ms(6900)}, {ms(9000), ms(10000)}, {ms(12000), ms(14000)}},
 		elected: {{ms(16000), ms(16500)}},
-		session: {{ms(200), ms(17000)}},
-		running: {{0, ms(30000)}, {0, ms(11000)}, {0, ms(30000)}, {ms(15000), ms(30000)}},
+		session: {{ms(305), ms(17000)}, {ms(735), ms(30000)}, {ms(1165), ms(30000)}},
+		running: {{0, ms(30000)}, {0, ms(400)}, {0, ms(12500)}, {ms(15000), ms(30000)}},
 		leading: {{ms(400), ms(11000)}, {ms(12500), ms(30000)}},
 	} {
 		require.ElementsMatch(t, want, of(c, k), looks[k].label)
@@ -239,11 +241,13 @@ func TestTheWaitForARetransmissionIsShown(t *testing.T) {
 	require.Equal(t, []faultBar{{name: "TCP waits to retransmit", from: 1, to: 3}}, faultsOf(l, ms(9000)))
 }
 
-func TestEachLockHasItsOwnBelief(t *testing.T) {
+func TestABeliefNamesAllLocksThatAreHeld(t *testing.T) {
 	l := &history.Log{}
 	done(l, 1, 2, history.Op{Client: 1, Kind: history.Acquire, Name: "a", Status: history.OK})
 	done(l, 3, 4, history.Op{Client: 1, Kind: history.Acquire, Name: "b", Status: history.OK})
 	done(l, 5, 6, history.Op{Client: 1, Kind: history.Release, Name: "b", Status: history.OK})
-	done(l, 7, 8, history.Op{Client: 1, Kind: history.Lost, Name: "a", Status: history.OK})
-	require.Equal(t, [][2]clock.Instant{{ms(2), ms(7)}, {ms(4), ms(5)}}, of(chartOf(&outcome.Outcome{History: l}), belief))
+	done(l, 7, 7, history.Op{Client: 1, Kind: history.Lost, Name: "a", Status: history.OK})
+	require.Equal(t, []mark{
+		{kind: belief, from: ms(2), to: ms(4), name: "a"}, {kind: belief, from: ms(4), to: ms(5), name: "a, b"}, {kind: belief, from: ms(5), to: ms(7), name: "a"},
+	}, slices.DeleteFunc(chartOf(&outcome.Outcome{History: l}).marks, func(m mark) bool { return m.kind != belief }))
 }

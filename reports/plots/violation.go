@@ -11,15 +11,14 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
+	"github.com/zoobreak/zoobreak/reports/travel"
 )
 
 const badgeRadius, pinHeight vg.Length = 6.5, 17
 
 // keyStep is a step of the report that violates the rule, is the cause of that, or is a chief step of the user's code.
 type keyStep struct {
-	reports.Step
-	number  int    // in the report
-	who     source // zero if it is no host's
+	travel.Step
 	isCause bool
 }
 
@@ -31,13 +30,13 @@ type violation struct {
 	instants []float64 // that the time axis must cover
 }
 
-func violationOf(f reports.Finding) (v violation) {
+func violationOf(f reports.Finding, story []travel.Step) (v violation) {
 	if f.Finding.Rule == "" || f.Outcome.History == nil {
 		return v
 	}
-	log, story := f.Outcome.History, reports.Story(f)
+	log := f.Outcome.History
 	v.message = wrapped(f.Finding.Message, textStyle(plainText), width-2*edge)
-	v.calls = callsIn(story, log)
+	v.calls = callsIn(story)
 	cause := []uint64{f.Finding.Cause}
 	for i := range log.Ops {
 		op := &log.Ops[i]
@@ -51,10 +50,10 @@ func violationOf(f reports.Finding) (v violation) {
 			v.instants = append(v.instants, seconds(lastInstant(f.Outcome)))
 		}
 	}
-	for i, s := range story {
+	for _, s := range story {
 		isCause := s.Pos != 0 && !s.Between && slices.Contains(cause, s.Pos)
 		if s.Contradiction || isCause || s.Site != "" && s.Chief {
-			v.steps = append(v.steps, keyStep{s, i + 1, hostOf(s, log), isCause})
+			v.steps = append(v.steps, keyStep{s, isCause})
 			v.instants = append(v.instants, seconds(s.At))
 		}
 	}
@@ -83,24 +82,6 @@ func (v violation) aftermath(log *history.Log) (instants []float64) {
 	return instants
 }
 
-// hostOf returns the host in whose row a step belongs. The end of a session belongs to its client.
-func hostOf(s reports.Step, log *history.Log) source {
-	switch s.Actor.Kind {
-	case actor.Client, actor.Probe:
-		return source{clientRank, s.Actor.Number}
-	case actor.Server:
-		return source{serverRank, s.Actor.Number}
-	}
-	i := slices.IndexFunc(log.Facts, func(f history.Fact) bool { return f.Seq == s.Pos })
-	if i < 0 || s.Actor.Kind != actor.Service {
-		return source{}
-	}
-	if client, known := reports.Owners(log.Ops)[log.Facts[i].Session]; known {
-		return sourceOf(client)
-	}
-	return source{serverRank, log.Facts[i].Server}
-}
-
 // last returns the step that completes the violation.
 func (v violation) last() (keyStep, bool) {
 	for _, s := range slices.Backward(v.steps) {
@@ -117,18 +98,18 @@ func (v violation) drawLine(g geometry, a timeAxis, bottom, top vg.Length) {
 	if !ok {
 		return
 	}
-	x, label, style := a.x(seconds(s.At)), fmt.Sprintf("violation (step %d)", s.number), textStyle(plainText)
+	x, label, style := a.x(seconds(s.At)), fmt.Sprintf("violation (step %d)", s.Number), textStyle(plainText)
 	style.Color = vermillion
 	g.area.StrokeLine2(violationLine, x, bottom, x, top)
 	g.text(style, min(x-style.Width(label)/2, a.right()-style.Width(label)), top+7, label)
 }
 
 // drawPins puts the number of each step above its place. Middle returns that of a host's row.
-func (v violation) drawPins(g geometry, a timeAxis, middle func(source) vg.Length) {
+func (v violation) drawPins(g geometry, a timeAxis, middle func(actor.Actor) vg.Length) {
 	rows := map[vg.Length][]keyStep{}
 	var order []vg.Length
 	for _, s := range v.steps {
-		y := middle(s.who)
+		y := middle(s.Place)
 		if rows[y] == nil {
 			order = append(order, y)
 		}
@@ -141,7 +122,7 @@ func (v violation) drawPins(g geometry, a timeAxis, middle func(source) vg.Lengt
 		}
 		for i, x := range apart(places, a.right()) {
 			g.area.StrokeLine2(violationLine, places[i], y, x, y+pinHeight)
-			g.badge(x, y+pinHeight, rows[y][i].number)
+			g.badge(x, y+pinHeight, rows[y][i].Number)
 		}
 	}
 }
@@ -200,7 +181,7 @@ func (v violation) drawCaption(g geometry, top vg.Length) {
 	}
 	for _, s := range v.steps {
 		lines, site := s.caption()
-		g.badge(edge+badgeRadius, y, s.number)
+		g.badge(edge+badgeRadius, y, s.Number)
 		g.text(margin, timeEnd, y, s.At.String())
 		g.text(margin, width-edge, y, site)
 		for _, line := range lines {

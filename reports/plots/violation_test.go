@@ -26,7 +26,7 @@ func TestTheTimelineShowsTheViolation(t *testing.T) {
 	for _, text := range []string{"violation (step 3)", "isolate client A", "3", "client B declares that it leads /e"} {
 		require.Contains(t, string(svg), ">"+text+"<")
 	}
-	a := collect(f.Outcome, violationOf(f)).axis
+	a := NewTimeline(f).chart.axis
 	require.Greater(t, a.x(25)-a.x(20), 0.5*width, "5 of 90 seconds matter")
 
 	svg, err = Timeline(f.Outcome, Inline)

@@ -3,31 +3,16 @@ package plots
 import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/wire"
+	"github.com/zoobreak/zoobreak/reports/internal/actor"
 )
 
-// sessions draws the interval in which each client's session was open on the servers, and its expiry.
-func (b *builder) sessions(log *history.Log) {
-	there, owner, seen := newIntervals[wire.SessionID](), reports.Owners(log.Ops), map[wire.SessionID]bool{}
+// expiries marks the expiry of each session in the row of its client.
+func (b *builder) expiries(log *history.Log) {
+	owner := reports.Owners(log.Ops)
 	for i := range log.Facts {
-		switch f := &log.Facts[i]; f.Kind {
-		case history.SessionOpened:
-			if !seen[f.Session] { // every server reports it, even while it catches up
-				there.begin(f.Session, f.At)
-			}
-			seen[f.Session] = true
-		case history.SessionExpired:
-			if client, known := owner[f.Session]; known {
-				b.add(expiry, sourceOf(client), f.At, f.At)
-			}
-		case history.SessionClosed:
-			there.end(f.Session, f.At)
-		}
-	}
-	there.endAll(b.end)
-	for _, s := range there.all {
-		if client, known := owner[s.key]; known {
-			b.add(session, sourceOf(client), s.from, s.to)
+		f := &log.Facts[i]
+		if client, known := owner[f.Session]; known && f.Kind == history.SessionExpired {
+			b.add(expiry, actor.Process(client), f.At, f.At)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package travel
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,11 +22,32 @@ const (
 	Holds   = "holds"
 	Session = "session"
 	Lease   = "lease"
-	Program = "program" // runs, or is down
+	Program = "program" // runs, is down, or has exited
 )
+
+// Exited is the Program of a client that has ended by itself.
+const Exited = "exited"
 
 // Overdue is what a client believes of a session that the servers have ended.
 const Overdue = "the servers have ended it, and it does not know"
+
+// client records the start and the end of a client's program, and its lease.
+func (t *traveller) client(f *history.Fact) {
+	switch who := actor.Process(f.Client); {
+	case f.Kind == history.LeaseGranted && f.Guest != nil:
+		t.setState(who, Lease, "until "+f.Guest.Since.Add(f.Guest.TTL).String(), actor.Leased)
+	case f.Kind == history.ClientStarted:
+		t.set(who, Program, "runs")
+	case f.Kind == history.ClientStopped:
+		t.abandonSession(who)
+		t.forget(who)
+		t.setState(who, Program, Down, actor.Down)
+	case f.Kind == history.Returned && f.Client > 0: // a hold ends by itself, unless a goroutine keeps it
+		t.abandonSession(who)
+		t.forget(who, actor.Holding, actor.Elected)
+		t.setState(who, Program, Exited, actor.Exited)
+	}
+}
 
 func (t *traveller) called(op *history.Op) {
 	who := actor.Process(op.Client)
@@ -97,11 +119,7 @@ func holdsByPosition(log *history.Log) map[uint64][]*held.Hold {
 	at := map[uint64][]*held.Hold{}
 	for _, h := range held.Of(log).Holds() {
 		at[h.From] = append(at[h.From], h)
-		end := h.Until
-		if op := h.Release; op != nil && op.Kind == history.Lost { // its event stands at its return
-			end = max(end, op.Return)
-		}
-		at[end] = append(at[end], h)
+		at[h.Until] = append(at[h.Until], h)
 	}
 	return at
 }
@@ -114,9 +132,9 @@ func (t *traveller) showHolds(pos uint64) {
 			t.locks[who] = slices.DeleteFunc(append(t.locks[who], h), func(o *held.Hold) bool { return o.Until <= pos })
 			t.setState(who, Holds, locksText(t.locks[who]), actor.Holding)
 		case h.From == pos:
-			t.setState(who, election+h.Name, "leads "+h.Name, actor.Holding)
+			t.setState(who, election+h.Name, "leads "+h.Name, actor.Elected)
 		default:
-			t.setState(who, election+h.Name, "", actor.Holding)
+			t.setState(who, election+h.Name, "", actor.Elected)
 		}
 	}
 }
@@ -124,7 +142,7 @@ func (t *traveller) showHolds(pos uint64) {
 func locksText(locks []*held.Hold) string {
 	var all []string
 	for _, h := range locks {
-		s := h.Name
+		s := cmp.Or(h.Name, "a lock")
 		if h.Token != 0 {
 			s += fmt.Sprintf(" (token %#x)", h.Token)
 		}

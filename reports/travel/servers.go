@@ -118,6 +118,7 @@ func (t *traveller) observed(f *history.Fact) {
 func (t *traveller) stops(f *history.Fact) {
 	who := actor.ServerNumber(f.Server)
 	kept := t.state[who.NameIn(t.log)][logEnd]
+	t.abandonSession(who)
 	t.forget(who)
 	t.forget(treeOf(f.Server))
 	t.trees.stop(f.Server)

@@ -17,7 +17,8 @@ type Moment struct {
 	Changes []Change
 	Fact    *history.Fact // nil if the event is an operation
 
-	Place actor.Actor // Host as a typed value
+	Place  actor.Actor // Host as a typed value
+	Number int         // in a Model, that of the step which it is; otherwise 0
 }
 
 // Change is one thing that has another value now. Without one it is gone.
@@ -28,6 +29,7 @@ type Change struct {
 
 	Owner actor.Actor // Of as a typed value
 	State actor.State // what Now means
+	Fault *Fault      // that begins here
 }
 
 // Order is how what somebody has is best listed; what else there is comes behind it.
@@ -58,6 +60,7 @@ func (s State) Apply(changes []Change) {
 type Span struct {
 	Change
 	From, To int
+	Endless  bool // no event ended it
 }
 
 // Spans returns every value that anybody had, in the order in which they began.
@@ -67,12 +70,12 @@ func Spans(moments []Moment) (all []Span) {
 		for _, c := range m.Changes {
 			key := [2]string{c.Of, c.What}
 			if n, lasts := open[key]; lasts {
-				all[n].To = i
+				all[n].To, all[n].Endless = i, false
 				delete(open, key)
 			}
 			if c.Now != "" {
 				open[key] = len(all)
-				all = append(all, Span{c, i, len(moments) - 1})
+				all = append(all, Span{c, i, len(moments) - 1, true})
 			}
 		}
 	}
@@ -124,7 +127,7 @@ func Moments(f reports.Finding) []Moment {
 	t.custom = f.Custom()
 	at := 0
 	for _, r := range records(f.Outcome.History) {
-		for at+1 < len(all) && all[at+1].Pos <= r.pos {
+		for at+1 < len(all) && all[at+1].Pos <= r.toldAt() {
 			at++
 		}
 		if all[at].Pos == r.pos {
@@ -143,6 +146,15 @@ type record struct {
 	op      *history.Op
 	returns bool
 	fact    *history.Fact
+}
+
+// toldAt is the position of the event that tells the record. An operation with nothing between its call and its return is
+// one event: a release at its call, and any other at its return.
+func (r record) toldAt() uint64 {
+	if op := r.op; op != nil && op.Return == op.Call+1 && op.Kind != history.Release {
+		return op.Return
+	}
+	return r.pos
 }
 
 func (r record) host() actor.Actor {
@@ -181,6 +193,7 @@ type traveller struct {
 	changes  []Change                  // by the record that it is at
 	trees    *trees
 	sessions *sessions
+	faults   map[*history.Fact][]*Fault   // see faultsByFact
 	holds    map[uint64][]*held.Hold      // see holdsByPosition
 	locks    map[actor.Actor][]*held.Hold // that are shown now
 	custom   bool                         // the service is not ZooKeeper
@@ -189,61 +202,51 @@ type traveller struct {
 func newTraveller(log *history.Log) *traveller {
 	return &traveller{
 		log: log, state: State{}, meaning: map[[2]string]actor.State{}, trees: newTrees(log), sessions: newSessions(log),
-		holds: holdsByPosition(log), locks: map[actor.Actor][]*held.Hold{},
+		faults: faultsByFact(log), holds: holdsByPosition(log), locks: map[actor.Actor][]*held.Hold{},
 	}
 }
 
 // set records a value that no report treats specially.
 func (t *traveller) set(of actor.Actor, what, now string) { t.setState(of, what, now, actor.Other) }
 
-// setState records a value, if it differs from the one before.
+// setState records a value with its meaning.
 func (t *traveller) setState(of actor.Actor, what, now string, state actor.State) {
-	c := Change{Of: of.NameIn(t.log), What: what, Now: now, Owner: of, State: state}
-	if t.state[c.Of][what] == now {
+	t.change(Change{Owner: of, What: what, Now: now, State: state})
+}
+
+// change records a value, if it differs from the one before.
+func (t *traveller) change(c Change) {
+	c.Of = c.Owner.NameIn(t.log)
+	if t.state[c.Of][c.What] == c.Now {
 		return
 	}
 	t.state.Apply([]Change{c})
 	t.changes = append(t.changes, c)
-	t.meaning[[2]string{c.Of, what}] = state
+	t.meaning[[2]string{c.Of, c.What}] = c.State
 }
 
-// forget removes all values of an actor.
-func (t *traveller) forget(of actor.Actor) {
+// forget removes the values of an actor, except those of some states and the sessions that outlive it.
+func (t *traveller) forget(of actor.Actor, except ...actor.State) {
 	for _, what := range sortedKeys(t.state[of.NameIn(t.log)]) {
-		t.setState(of, what, "", t.meaning[[2]string{of.NameIn(t.log), what}])
+		state := t.meaning[[2]string{of.NameIn(t.log), what}]
+		if state != actor.InSession && !slices.Contains(except, state) {
+			t.setState(of, what, "", state)
+		}
 	}
 }
 
 func (t *traveller) record(r record) {
 	switch {
 	case r.fact != nil && r.fact.Server > 0:
+		t.showFaults(r.fact)
 		t.server(r.fact)
 	case r.fact != nil:
-		t.world(r.fact)
+		t.showFaults(r.fact)
+		t.client(r.fact)
 	case r.returns:
 		t.returned(r.op)
 	default:
 		t.called(r.op)
 	}
 	t.showHolds(r.pos)
-}
-
-func (t *traveller) world(f *history.Fact) {
-	switch f.Kind {
-	case history.FaultOn:
-		t.setState(faults, actor.NamedFault(t.log, f.Fault).String(), "since "+f.At.String(), actor.FaultActive)
-	case history.FaultOff:
-		t.set(faults, actor.NamedFault(t.log, f.Fault).String(), "")
-	case history.LeaseGranted:
-		if f.Guest != nil {
-			t.setState(actor.Process(f.Client), Lease, "until "+f.Guest.Since.Add(f.Guest.TTL).String(), actor.Leased)
-		}
-	case history.ClientStarted:
-		t.set(actor.Process(f.Client), Program, "runs")
-	case history.ClientStopped:
-		who := actor.Process(f.Client)
-		delete(t.sessions.latest, who)
-		t.forget(who)
-		t.set(who, Program, "down")
-	}
 }

@@ -142,6 +142,27 @@ func TestWhatClientsHold(t *testing.T) {
 	require.Equal(t, map[string]string{"program": "down"}, s.end()["client A"])
 }
 
+// A program that has ended believes nothing, although its session outlives it.
+func TestAClientThatHasExitedIsNotUnaware(t *testing.T) {
+	s := &story{}
+	s.log.Return(s.log.Call(0, history.Op{Client: 1, Kind: history.Wire, Name: "connect", Session: 7}), 0, history.OK, nil)
+	s.log.Call(0, history.Op{Client: 1, Kind: history.Wire, Name: "exists", Session: 7})
+	s.fact(history.Fact{Client: 1, Kind: history.Returned})
+	require.Equal(t, map[string]string{"program": "exited", "abandoned session 0x7": "still open on the servers"}, s.end()["client A"])
+	s.fact(history.Fact{Server: 1, Kind: history.SessionExpired, Session: 7})
+	require.Equal(t, map[string]string{"program": "exited"}, s.end()["client A"])
+}
+
+func TestEqualFaultsEndOneByOne(t *testing.T) {
+	s := &story{}
+	for _, kind := range []history.FactKind{history.FaultOn, history.FaultOn, history.FaultOff} {
+		s.fact(history.Fact{Kind: kind, Note: "isolate server 1"})
+	}
+	require.Len(t, s.end()[travel.Faults], 1)
+	s.fact(history.Fact{Kind: history.Healed})
+	require.Empty(t, s.end()[travel.Faults])
+}
+
 // A write whose answer was lost has taken effect nevertheless.
 func TestWhatResourcesHave(t *testing.T) {
 	s := &story{}

@@ -42,6 +42,7 @@ func (t *traveller) session(f *history.Fact) {
 	s := t.sessions
 	if c, known := s.owner[f.Session]; known && (f.Kind == history.SessionClosing || f.Kind == history.SessionExpired) {
 		s.ended[f.Session] = true
+		t.set(actor.Process(c), abandoned(f.Session), "")
 		t.believes(actor.Process(c))
 	}
 	switch f.Kind {
@@ -73,7 +74,21 @@ func (t *traveller) heard(who actor.Actor, op *history.Op) {
 		t.set(who, Session, "expired, and the client knows")
 	case op.Kind == history.Wire && op.Name != closeSession && op.Status == history.OK && op.Session != 0:
 		t.sessions.latest[who] = op.Session
+		t.set(who, abandoned(op.Session), "")
 		t.believes(who)
+	}
+}
+
+// abandoned names a session whose program has ended without closing it.
+func abandoned(id wire.SessionID) string { return "abandoned session " + id.String() }
+
+// abandonSession ends what a process believes of its session. The session stays open until the servers end it.
+func (t *traveller) abandonSession(who actor.Actor) {
+	id := t.sessions.latest[who]
+	delete(t.sessions.latest, who)
+	t.set(who, Session, "")
+	if id != 0 && !t.sessions.ended[id] {
+		t.setState(who, abandoned(id), "still open on the servers", actor.InSession)
 	}
 }
 

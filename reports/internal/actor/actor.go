@@ -43,6 +43,9 @@ func Process(client int) Actor {
 // ServerNumber returns server n.
 func ServerNumber(n int) Actor { return Actor{Kind: Server, Number: n} }
 
+// IsProcess reports whether the actor is a client, the probe or a server.
+func (a Actor) IsProcess() bool { return a.Kind == Client || a.Kind == Probe || a.Kind == Server }
+
 func (a Actor) String() string {
 	switch a.Kind {
 	case Faults:

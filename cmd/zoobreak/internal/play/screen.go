@@ -106,8 +106,11 @@ type state struct{ travel.State }
 func (s state) client(who string) string {
 	has := s.State[who]
 	said := []string{session(has[travel.Session])}
-	if has[travel.Program] == travel.Down {
+	switch has[travel.Program] {
+	case travel.Down:
 		said = []string{"is down"}
+	case travel.Exited:
+		said = []string{"has exited"}
 	}
 	if has[travel.Holds] != "" {
 		said = append([]string{"believes that it holds " + has[travel.Holds]}, said...)
