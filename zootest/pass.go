@@ -31,12 +31,14 @@ func (h *goTest) pass(r *regression.Result) {
 		}
 	}
 	text := h.early + p.Headline + "\n" + strings.Join(append(p.Lines, h.notShared()...), "\n")
+	ending := codeCoverage(s.Code)
 	if h.settings.Verbose {
 		text += knownDefects(s) + inFull(s)
+		ending += h.writeOverview(r, text+ending)
 		counts, _ := json.Marshal(s.PatternFaults) // it has only names and numbers
 		h.attributes(map[string]string{"pattern_faults": string(counts)})
 	}
-	h.t.Log(text + codeCoverage(s.Code))
+	h.t.Log(text + ending)
 	h.attributes(map[string]string{"runs": fmt.Sprint(s.Runs), "tier": h.scenario.Tier()})
 }
 

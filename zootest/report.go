@@ -5,9 +5,12 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/hunt/reportdir"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
@@ -34,6 +37,8 @@ func (h *goTest) writeReport(w io.Writer, f hunt.Found) error {
 	if err != nil {
 		return err
 	}
+	saved.Dir = filepath.Join(out(h.t), name)
+	saved.FromFolder = h.replayCommand(filepath.Join(saved.Dir, hunt.PlanFile)).String()
 	if err := cmp.Or(reportdir.Plots(dir, saved), hunt.Render(dir, saved)); err != nil {
 		return err
 	}
@@ -41,10 +46,24 @@ func (h *goTest) writeReport(w io.Writer, f hunt.Found) error {
 	return writeOrder(w, dir, &hunt.Subject{Scenario: h.scenario, Plan: f.Plan, Finding: saved})
 }
 
+// writeOverview writes the page of a hunt that has passed, and returns the line that names it.
+func (h *goTest) writeOverview(r *regression.Result, summary string) string {
+	root, err := filepath.Abs(out(h.t))
+	dir := filepath.Join(root, fileStem(h.t.Name()))
+	if err = cmp.Or(err, hunt.MakeOut(root)); err == nil {
+		err = reportdir.Hunt(dir, r.Overview(summary))
+	}
+	if err != nil {
+		h.warn(regression.Warning(warnings.NotSaved, "report", "writing the report of the hunt: %v", err))
+		return ""
+	}
+	return "\nReport: " + printable.Line(filepath.Join(dir, reports.CampaignPage))
+}
+
 func listReport(w io.Writer, dir string, withPlots bool) {
 	printable.Fprintf(w, "  Report:        %s\n", filepath.Join(dir, hunt.PageFile))
-	if withPlots {
-		printable.Fprintf(w, "  Plots:         %s.svg and %s.svg\n", filepath.Join(dir, reportdir.Timeline), reportdir.Measures)
+	if plots := reportdir.PlotFiles(dir); withPlots && len(plots) > 0 {
+		printable.Fprintf(w, "  Plots:         %s\n", filepath.Join(dir, strings.Join(plots, " and ")))
 	}
 }
 

@@ -31,6 +31,22 @@ func TestTheReportOfAPassingSeed(t *testing.T) {
 	require.True(t, passed, output)
 }
 
+func TestAVerbosePassLeavesThePageOfItsHunt(t *testing.T) {
+	slowtest.Mark(t)
+	t.Parallel()
+	dir := t.TempDir()
+	file := filepath.Join(dir, "zoobreak-out", "Fine", "index.html")
+	passed, output := victim(t, dir, "^Fine$", "-zoobreak.verbose=false")
+	require.True(t, passed, output)
+	require.NoFileExists(t, file)
+	passed, output = victim(t, dir, "^Fine$", "-test.v", "-zoobreak.verbose")
+	require.True(t, passed, output)
+	require.Contains(t, output, "Report: "+file)
+	page, err := os.ReadFile(file)
+	require.NoError(t, err)
+	require.Regexp(t, `(?s)id="summary">[^<]*passed[^<]*Checked: `, string(page))
+}
+
 func TestTheReportOfAFailingSeedHasPorcupinesDrawing(t *testing.T) {
 	slowtest.Mark(t)
 	t.Parallel()

@@ -147,7 +147,7 @@ func commandsOf(t *testing.T, finding, terminal, junit string) map[string][]stri
 	}
 	require.NoError(t, xml.Unmarshal([]byte(junit), &suites))
 	const inText = `(?m)^  To [a-z ]+: +(.*)`
-	page := all(`<code (?:id="command"|class="typed")>(.*?)</code>`, contentOf(t, finding, "report.html"))
+	page := all(`<code (?:id="command"|class="typed")>(.*?)</code>`, withoutSpans(contentOf(t, finding, "report.html")))
 	for i := range page {
 		page[i] = html.UnescapeString(page[i])
 	}

@@ -56,7 +56,8 @@ func (t *frameworkTest) save(f hunt.Found, plan, out string) (string, error) {
 		return "", err
 	}
 	f.Test, f.Command = t.test.name, t.replayCommand(cmp.Or(plan, filepath.Join(out, f.Name())))
-	return publish(f, out, true)
+	p := publisher{whereabouts: whereabouts{command: t.replayCommand(filepath.Join(out, f.Name()))}}
+	return p.publish(f, out, true)
 }
 
 // replayCommand returns the test's own command for a plan, or "" if it has none.

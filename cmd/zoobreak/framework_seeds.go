@@ -3,11 +3,14 @@ package main
 import (
 	"fmt"
 	"math"
+	"path/filepath"
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/regression"
+	"github.com/zoobreak/zoobreak/hunt/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/reports"
 )
 
 // showSeeds adds the hunt to the result, and gives the test its verdict. The error says that the runs cannot be trusted.
@@ -60,4 +63,12 @@ func (t *frameworkTest) pass(x *regression.Result) {
 		fmt.Fprintln(&r.report, line)
 	}
 	printCode(&r.report, x.Seeds.Code, math.MaxInt)
+	if !x.Verbose {
+		return
+	}
+	if err := reportdir.Hunt(t.out, x.Overview(p.Headline+"\n"+r.report.String())); err != nil {
+		r.warn(warnings.NotSaved, "report", "writing the report of the hunt: %v", err)
+		return
+	}
+	r.printf("Report: %s\n", t.test.shownPath(filepath.Join(t.out, reports.CampaignPage)))
 }

@@ -29,6 +29,17 @@ func resultOfTest(t *testing.T, zoobreak func(args ...string) result, code int, 
 	return lines[len(lines)-1]
 }
 
+func TestAFrameworksVerbosePassLeavesThePageOfItsHunt(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	dir, zoobreak := programsIn(t, map[string]string{"test.sh": innerTest})
+	r := resultOfTest(t, zoobreak, 0, "--seeds", "2", "--verbose", "--out", "reports", "--clients", "1", "--env", "SECRET", "--", "sh", "test.sh")
+	require.Contains(t, r["report"], "Report: reports/index.html\n")
+	require.Contains(t, contents(t, dir, "reports", "index.html"), r["headline"])
+}
+
 func TestAFrameworksTestFromFailureToRegressionTest(t *testing.T) {
 	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {

@@ -268,6 +268,7 @@ func (h *plainHunt) start(t *regression.Test, cfg *hunt.Config) (err error) {
 	}
 	cfg.From = cfg.Journal.From
 	h.started, h.status, h.inFull = time.Now(), newStatusLine(), os.Getenv(previewedEnv) != ""
+	h.saved.ofHunt = true
 	v := self.Version()
 	h.result, h.board = hunt.Begin(*cfg, v.Version, v.Revision), newBoard(h.printer, *cfg)
 	if h.test != nil && f.result != "" {

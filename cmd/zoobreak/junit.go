@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/zoobreak/zoobreak/checkers/declared"
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
@@ -107,7 +107,7 @@ func addScope(x *export.Suite, summary hunt.Summary) {
 		return
 	}
 	if summary.Recipes != nil && summary.Findings == 0 {
-		x.Notes = append(x.Notes, declared.Seen(summary.Recipes))
+		x.Notes = append(x.Notes, regression.Seen(summary))
 	}
 	x.Notes = slices.Concat(x.Notes, summary.Scope.Lines(), []string{summary.VerdictCard(nil).Bound()})
 	if summary.Scope != nil && len(summary.Scope.Unchecked) > 0 {

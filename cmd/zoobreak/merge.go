@@ -4,12 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
+	"github.com/zoobreak/zoobreak/hunt/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
@@ -44,15 +46,19 @@ func merge(c *cobra.Command, files []string, result, out string) error {
 		}
 	}
 	s := all.Summary()
+	var summary strings.Builder
+	printSummary(&summary, effort(s, len(files)), s, all.Table())
 	if asJSON(c) {
 		err = printMerged(c, s, all.Table())
 	} else {
-		printSummary(c.OutOrStdout(), effort(s, len(files)), s, all.Table())
+		fmt.Fprint(c.OutOrStdout(), summary.String())
 	}
 	if err != nil {
 		return internal(err)
 	}
-	leaveOverview(c, out, overviewOf(all.Program, effort(s, len(files)), s, all.Table()))
+	o := overviewOf(all.Program, effort(s, len(files)), s, all.Table())
+	o.Summary = strings.TrimSpace(summary.String())
+	leaveOverview(c, out, o)
 	return exitWith(s.Results()...)
 }
 
@@ -62,7 +68,8 @@ func renderCopies(c *cobra.Command, found []hunt.Told, out string) {
 		if f.Out != out { // it could not be copied, which was reported
 			continue
 		}
-		if _, err := render(filepath.Join(out, f.Dir)); err != nil {
+		dir := filepath.Join(out, f.Dir)
+		if _, err := renderReports(dir, dir, whereabouts{ofHunt: true}, reportdir.Plots); err != nil {
 			printable.Fprintf(c.ErrOrStderr(), "zoobreak: %v\n", err)
 		}
 	}

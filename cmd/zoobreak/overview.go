@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"maps"
 	"os"
 	"path/filepath"
@@ -11,11 +10,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/reports/page"
 	"github.com/zoobreak/zoobreak/reports/plots"
 )
 
@@ -31,10 +30,7 @@ func overviewOf(p hunt.Program, speed string, s hunt.Summary, found []hunt.Told)
 // leaveOverview writes the report of a campaign, data first, and says where to read on. If that fails the verdict
 // stands: a clean hunt in a directory that cannot be written is still clean.
 func leaveOverview(c *cobra.Command, dir string, o *reports.Campaign) {
-	err := hunt.SaveOverview(dir, o)
-	if err == nil {
-		err = renderOverview(dir, o)
-	}
+	err := reportdir.Hunt(dir, o)
 	switch file := filepath.Join(dir, reports.CampaignPage); {
 	case err != nil:
 		printable.Fprintf(c.ErrOrStderr(), "zoobreak: cannot write the hunt's report: %v; choose another --out\n", err)
@@ -46,31 +42,12 @@ func leaveOverview(c *cobra.Command, dir string, o *reports.Campaign) {
 	}
 }
 
-// renderOverview writes the page, with its plots in it.
-func renderOverview(dir string, o *reports.Campaign) (err error) {
-	for i, f := range o.Findings {
-		o.Findings[i].Absent = !exists(filepath.Join(dir, f.Dir, hunt.PageFile))
-	}
-	var p page.Plots
-	if p.SVG, err = plots.Campaign(o, plots.Inline); err != nil {
-		return err
-	}
-	if p.Font, err = plots.Font(); err != nil {
-		return err
-	}
-	var b bytes.Buffer
-	if err := page.Overview(&b, o, p); err != nil {
-		return err
-	}
-	return ownfiles.Replace(filepath.Join(dir, reports.CampaignPage), b.Bytes())
-}
-
 // reportCampaign writes the page again, and each plot as files. A hunt does without those, which take longer than
 // a short one.
 func reportCampaign(c *cobra.Command, dir string) error {
 	o, err := hunt.OpenOverview(dir)
 	if err == nil {
-		err = renderOverview(dir, o)
+		err = reportdir.HuntPage(dir, o)
 	}
 	if err != nil {
 		return usage("%v", err)

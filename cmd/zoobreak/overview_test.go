@@ -4,6 +4,8 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -60,6 +62,47 @@ func TestAHuntInABrowser(t *testing.T) {
 	readPages(t, browser.For(t), out, dir)
 }
 
+func TestThePageOfAHuntShowsTheSummaryOfTheTerminal(t *testing.T) {
+	slowtest.EndToEnd(t)
+	t.Parallel()
+	p := browser.For(t)
+	for _, c := range []struct{ args, first, has, lacks string }{
+		{"register --seeds 8", "8 seeds", "Checked: linearizable, progress.", "fault ended"},
+		{"recipe-lock --seeds 12", "12 seeds", "Checked: ", "0 seeds"},
+		{"register --bug forgets", "  Signature: ", "1 failed", "fault ended"},
+		{"register --seeds 8 -v", "8 runs in", "linearizable", "All figures"},
+	} {
+		out := t.TempDir()
+		r := zoobreak(t, append([]string{"hunt", "--out", out}, strings.Fields(c.args)...)...)
+		summary := regexp.MustCompile(`(?sm)^(` + c.first + `.*)^(report|first finding): `).FindStringSubmatch(r.out)
+		require.NotNil(t, summary, r.out)
+		require.NoError(t, p.Go("file://"+filepath.Join(out, "index.html")))
+		var visible, all string
+		require.NoError(t, p.Ask("document.body.innerText", &visible))
+		require.NoError(t, p.Ask("document.body.textContent", &all))
+		for line := range strings.Lines(summary[1]) {
+			require.Contains(t, visible, strings.TrimSpace(line), c.args)
+		}
+		require.Contains(t, visible, c.has)
+		require.NotContains(t, all, c.lacks)
+	}
+}
+
+func TestAFindingLinksToItsHunt(t *testing.T) {
+	t.Parallel()
+	const link = `href="../index.html"`
+	out, elsewhere := t.TempDir(), filepath.Join(t.TempDir(), "copy")
+	zoobreak(t, "hunt", "register", "--bug", "forgets", "--out", out)
+	dir := matches(t, out, "register-*")[0]
+	require.Contains(t, contents(t, dir, "report.html"), link)
+	require.Regexp(t, `register.read .*breaks the rule here`, contents(t, dir, "report.txt"))
+	require.NoError(t, os.CopyFS(elsewhere, os.DirFS(dir)))
+	for dir, linked := range map[string]bool{dir: true, elsewhere: false} {
+		require.Zero(t, zoobreak(t, "report", dir).code)
+		require.Equal(t, linked, strings.Contains(contents(t, dir, "report.html"), link))
+	}
+}
+
 // aRace is the finding of a plan that is kept, because what shrinking leaves of a seed need not be a race.
 func aRace(t *testing.T) (dir string) {
 	out := t.TempDir()
@@ -67,11 +110,17 @@ func aRace(t *testing.T) (dir string) {
 	return matches(t, out, "naive-b07-*")[0]
 }
 
+// withoutSpans joins the commands of a page, in which the folder is an element of its own.
+func withoutSpans(page string) string {
+	return regexp.MustCompile(`</?span[^>]*>`).ReplaceAllString(page, "")
+}
+
 // requireReported holds the data of a finding to their schemas, and looks for texts in its reports.
 func requireReported(t *testing.T, dir string, texts ...string) {
 	requireSchemas(t, dir)
+	page := withoutSpans(contents(t, dir, "report.html"))
 	for _, text := range texts {
-		require.Contains(t, contents(t, dir, "report.html"), text)
+		require.Contains(t, page, text)
 		require.Contains(t, contents(t, dir, "report.md"), text)
 	}
 }

@@ -59,7 +59,7 @@ func TestTheCommandOfEveryReportReproduces(t *testing.T) {
 	require.Equal(t, command, printed(t, toReproduce, strings.Join(junit.Failures, "")))
 	require.Equal(t, command, printed(t, toReproduce, contents(t, dir, out, name, "report.txt")))
 	require.Equal(t, command, printed(t, "```sh\n(.*)", contents(t, dir, out, name, "report.md")))
-	require.Equal(t, command, html.UnescapeString(printed(t, `<code id="command">(.*?)</code>`, contents(t, dir, out, name, "report.html"))))
+	require.Equal(t, command, html.UnescapeString(printed(t, `<code id="command">(.*?)</code>`, withoutSpans(contents(t, dir, out, name, "report.html")))))
 	again := requireReproduces(t, dir, command, "reproduced:\nWrong counter value, rule COUNTER")
 	require.Equal(t, command, printed(t, toReproduce, again.out))
 	require.Equal(t, "ui\n./"+out+"\n", paste(t, dir, `zoobreak() { printf '%s\n' "$@"; }; `+printed(t, `(?m)^in a browser:   (.*)`, r.out)).out)

@@ -43,6 +43,7 @@ type printer struct {
 	search  *searchStatus // nil outside a hunt
 	endWait func()        // see awaitFirstSeed
 	saved   publisher
+	summary strings.Builder // for the page of the hunt
 	started time.Time
 	err     error
 }
@@ -331,9 +332,9 @@ func (p *printer) end(r *regression.Result, taught group, interrupted bool) {
 		line := lineOfSummary(s)
 		line.RunsByPurpose = activity.ByPurpose
 		printJSON(p.c, line)
-		return
 	}
 	p.clearProgress()
+	defer p.keepSummary()()
 	if interrupted {
 		fmt.Fprintln(p.out, "\ninterrupted: the results cover the seeds that finished")
 	}
@@ -370,10 +371,20 @@ func (p *printer) pass(r *regression.Result) {
 	}
 }
 
+// keepSummary records what is printed until stop is called, so that the page of the hunt has the same text. Under --json
+// it is only recorded.
+func (p *printer) keepSummary() (stop func()) {
+	terminal := p.out
+	if p.out = io.MultiWriter(terminal, &p.summary); p.json {
+		p.out = &p.summary
+	}
+	return func() { p.out = terminal }
+}
+
 // overview leaves the report of the campaign.
 func (p *printer) overview(program hunt.Program, s hunt.Summary, found []hunt.Told, taught group, interrupted bool) {
 	o := overviewOf(program, p.speed(s, time.Duration(s.WallNS)), s, found)
-	o.Planted = taught.entries()
+	o.Summary, o.Planted = strings.TrimSpace(p.summary.String()), taught.entries()
 	if interrupted {
 		o.Doubts = append(o.Doubts, "it was interrupted")
 	}

@@ -23,7 +23,10 @@ func publish(f hunt.Found, out string, withPlots bool) (dir string, err error) {
 }
 
 // publisher writes the findings of a hunt. Those of one run share its files, which are written and read back only once.
-type publisher struct{ recent []savedRun }
+type publisher struct {
+	recent []savedRun
+	whereabouts
+}
 
 // recentRuns bounds the histories that a publisher keeps in memory.
 const recentRuns = 3
@@ -55,7 +58,7 @@ func (p *publisher) publish(f hunt.Found, out string, withPlots bool) (dir strin
 			return err
 		}
 		r.history, _ = os.Stat(filepath.Join(staged, hunt.HistoryFile)) // a worker that crashes leaves none
-		r.opened, unrendered = renderReports(staged, r.dir, plotsIf(withPlots, reportdir.Plots))
+		r.opened, unrendered = renderReports(staged, r.dir, p.whereabouts, plotsIf(withPlots, reportdir.Plots))
 		return nil
 	})
 	if err == nil && unrendered == nil && r.history != nil {
@@ -73,6 +76,7 @@ func (r savedRun) share(f hunt.Found, out string, withPlots bool) error {
 			return err
 		}
 		opened.ShareRun(r.opened)
+		opened.OfHunt = r.opened.OfHunt
 		_, err = renderOpened(opened, staged, filepath.Join(out, f.Name()), plotsIf(withPlots, reportdir.MissingPlots))
 		return err
 	})

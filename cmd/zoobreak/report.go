@@ -105,7 +105,15 @@ type reportLine struct {
 }
 
 // render writes everything that people read of a finding into its directory.
-func render(dir string) (reports.Finding, error) { return renderReports(dir, dir, reportdir.Plots) }
+func render(dir string) (reports.Finding, error) {
+	return renderReports(dir, dir, whereabouts{ofHunt: reportdir.IsOfHunt(dir)}, reportdir.Plots)
+}
+
+// whereabouts is what the files of a finding do not say about their directory.
+type whereabouts struct {
+	ofHunt  bool   // the page of its hunt is, or will be, beside it
+	command string // see reports.Finding.FromFolder
+}
 
 // plotter writes the plots of a finding into its directory.
 type plotter func(dir string, f reports.Finding) error
@@ -119,11 +127,12 @@ func plotsIf(wanted bool, plot plotter) plotter {
 }
 
 // renderReports is render with a choice of plots. The commands in the reports call the directory named.
-func renderReports(dir, named string, plot plotter) (reports.Finding, error) {
+func renderReports(dir, named string, w whereabouts, plot plotter) (reports.Finding, error) {
 	f, err := hunt.Open(dir)
 	if err != nil {
 		return f, err
 	}
+	f.OfHunt, f.FromFolder = w.ofHunt, w.command
 	return renderOpened(f, dir, named, plot)
 }
 

@@ -10,7 +10,6 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"github.com/zoobreak/zoobreak/checkers/declared"
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
@@ -110,7 +109,7 @@ func printBrief(w io.Writer, s hunt.Summary, subject string, keptGoing bool) {
 // printSeen begins the summary of a hunt that found nothing with what its programs declared.
 func printSeen(w io.Writer, s hunt.Summary) {
 	if s.Recipes != nil && s.Findings == 0 && s.Unknown < s.Runs {
-		fmt.Fprintf(w, "\n%s\n", declared.Seen(s.Recipes))
+		fmt.Fprintf(w, "\n%s\n", regression.Seen(s))
 	}
 }
 

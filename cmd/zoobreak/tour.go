@@ -89,7 +89,7 @@ func (p *printer) teach(ctx context.Context, pool *worker.Pool) (taught group, e
 // lesson saves the finding of a naive recipe and, under -v, prints it with its fix. The timeline is in the report.
 func (p *printer) lesson(m catalogue.Pair) func(hunt.Found) error {
 	return func(f hunt.Found) error {
-		_, err := saveFound(f, p.dir)
+		_, err := p.saved.publish(f, p.dir, true)
 		if !p.verbose {
 			return err
 		}

@@ -34,9 +34,9 @@ func (r *Result) Pass() Pass {
 	if !r.FaultsOff {
 		p.Warnings = append(p.Warnings, r.Shown(unused...)...)
 	}
-	lines := slices.Concat(s.seen(declared.Counts), r.checked(), accepted, s.excused(), s.unchecked())
+	lines := slices.Concat(s.seen(declared.Counts(s.Recipes)), r.checked(), accepted, s.excused(), s.unchecked())
 	if r.Verbose {
-		lines = slices.Concat(s.seen(declared.Seen), r.checkedInFull(), accepted, s.excused(), s.tried())
+		lines = slices.Concat(s.seen(Seen(s.Summary)), r.checkedInFull(), accepted, s.excused(), s.tried())
 	}
 	for _, line := range slices.Concat(lines, s.threads(r.Verbose), lostreply.Lines(s.Writes, r.Verbose), NeverHeld(s.Declared), s.searched(), r.gaps()) {
 		p.Lines = append(p.Lines, printable.Line(line))
@@ -62,12 +62,30 @@ func (r *Result) headline() string {
 }
 
 // seen counts what the programs declared. An existing test, which has no simulated servers, is not expected to declare anything.
-func (s *Seeds) seen(describe func(*recorded.Recipes) string) []string {
+func (s *Seeds) seen(text string) []string {
 	hasServers := func(x *scenarios.Scenario) bool { return x.Servers > 0 || x.Test != nil }
 	if s.Recipes == nil || !slices.ContainsFunc(s.Config.Scenarios, hasServers) {
 		return nil
 	}
-	return strings.Split(describe(s.Recipes), "\n")
+	return strings.Split(text, "\n")
+}
+
+// Seen says in full what the programs of a hunt declared. Like a Pass, it takes the excuses from the ledger, which has all
+// runs of each seed.
+func Seen(s hunt.Summary) string {
+	if s.Recipes == nil {
+		return ""
+	}
+	shown := *s.Recipes
+	shown.Excused = recorded.ListOf(s.Ledger.Excuses)
+	return declared.Seen(&shown)
+}
+
+// Overview returns the report of a hunt that has passed. Summary is what its front end has printed.
+func (r *Result) Overview(summary string) *reports.Campaign {
+	c := r.Seeds.Summary.Overview(hunt.Begin(r.Seeds.Config, "", "").Program, nil)
+	c.Summary = strings.TrimSpace(summary)
+	return c
 }
 
 // Excused returns the line of a pass that names what was excused, for a plan that no seeds follow.

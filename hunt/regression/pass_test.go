@@ -40,6 +40,15 @@ func passOf(accept []string, runs ...hunt.Run) *Result {
 	return r
 }
 
+func TestTheFullSummaryCountsExcusesAsAPassDoes(t *testing.T) {
+	overlaps := func(n int) []recorded.Excused {
+		return []recorded.Excused{{Name: "fenced", Count: n, Many: "overlaps"}}
+	}
+	s := hunt.Summary{Recipes: &recorded.Recipes{Excused: recorded.ListOf(overlaps(5))}, Ledger: recorded.Balance{Excuses: overlaps(6)}}
+	require.Contains(t, Seen(s), "Excused: 6 overlaps")
+	require.NotContains(t, Seen(s), "Excused: 5")
+}
+
 func TestAPassDoesNotClaimWhatWasAccepted(t *testing.T) {
 	clean := passOf(nil, hunt.Run{})
 	assert.Contains(t, clean.Pass().Lines, `Checked: "balanced", "sorted", mutual exclusion, stalls, crashes, hangs.`)

@@ -1,4 +1,4 @@
-// Package reportdir writes the pictures of a finding, and the directory of a single run, for the command line and for
+// Package reportdir writes the pictures of a finding, the page of a hunt, and the directory of a single run, for the command line and for
 // zootest alike.
 //
 // Owns: the files of the plots, which files the findings of one run share, and what the report of a run without a finding says first.

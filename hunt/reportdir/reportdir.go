@@ -19,9 +19,17 @@ import (
 // The files of the plots, without their extensions.
 const Timeline, Measures = "timeline", "measures"
 
-// Plots writes both plots of a finding, as SVG and PNG.
+// Plots writes both plots of a finding, as SVG and PNG. One that would be empty is left out.
 func Plots(dir string, f reports.Finding) error {
 	return cmp.Or(writeTimeline(dir, f), writeMeasures(dir, f.Outcome))
+}
+
+// PlotFiles names the plots that a directory has, as SVG.
+func PlotFiles(dir string) []string {
+	return slices.DeleteFunc([]string{Timeline + ".svg", Measures + ".svg"}, func(name string) bool {
+		_, err := os.Stat(filepath.Join(dir, name))
+		return err != nil
+	})
 }
 
 // MissingPlots is Plots after LinkRun, which may have brought the measures.
@@ -33,12 +41,17 @@ func MissingPlots(dir string, f reports.Finding) error {
 }
 
 func writeTimeline(dir string, f reports.Finding) error {
-	return writePlot(filepath.Join(dir, Timeline), func(format plots.Format) ([]byte, error) {
-		return plots.TimelineOf(f, format)
-	})
+	plot := plots.NewTimeline(f)
+	if plot.Empty() {
+		return nil
+	}
+	return writePlot(filepath.Join(dir, Timeline), plot.Draw)
 }
 
 func writeMeasures(dir string, o *outcome.Outcome) error {
+	if !plots.HasMeasures(o) {
+		return nil
+	}
 	return writePlot(filepath.Join(dir, Measures), func(format plots.Format) ([]byte, error) { return plots.Measures(o, format) })
 }
 
