@@ -45,7 +45,7 @@ func TestPlayInABrowser(t *testing.T) {
 	click(`[data-for="pause"]`)
 	await(`document.getElementById("rows").textContent.includes("for 6s pause client A")`)
 	click(`[data-do="end"]`)
-	await(`document.getElementById("said").textContent.includes("VIOLATION, with 1 fault")`)
+	await(`document.getElementById("ending").textContent.includes("VIOLATION, with 1 fault")`)
 	var report string
 	require.NoError(t, p.Ask(`document.getElementById("link").href`, &report))
 	require.NoError(t, p.Go(report))
