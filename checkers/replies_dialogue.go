@@ -134,7 +134,8 @@ func (c *court) got(d *dialogue, f *history.Frame) {
 	if n := len(d.replies); n < len(d.asked) {
 		x.ask = d.asked[n]
 	}
-	if d.rest = nil; x.ask != nil && x.ask.getsNoZxid() { // the notifications wait for a reply that has one
+	d.rest = nil
+	if x.ask != nil && x.ask.getsNoZxid() { // the notifications wait for a reply that has one
 		x.notices, d.rest = nil, x.notices
 	}
 	d.replies = append(d.replies, x)

@@ -94,7 +94,8 @@ func (c *court) judgeBytes(d *dialogue, x *reply, want model.Answer) {
 		c.judgeOwnConfig(d, x)
 		return
 	}
-	if want.Xid = x.xid; !x.ask.getsNoZxid() {
+	want.Xid = x.xid
+	if !x.ask.getsNoZxid() {
 		want.Zxid = x.zxid
 	}
 	var e wire.Encoder

@@ -187,7 +187,8 @@ func (j *Journal) flush() {
 		return
 	}
 	err := j.write()
-	if j.failed = err != nil; !j.failed {
+	j.failed = err != nil
+	if !j.failed {
 		return
 	}
 	os.Remove(j.dir) // if no page has fitted

@@ -97,7 +97,8 @@ func (q *runQueue) Next(worker int) int {
 		i = q.longestWait(candidates, near)
 	}
 	r := q.waiting[i]
-	if q.waiting = slices.Delete(q.waiting, i, i+1); r.startup != (startupKey{}) {
+	q.waiting = slices.Delete(q.waiting, i, i+1)
+	if r.startup != (startupKey{}) {
 		q.hold(worker, r.startup)
 	}
 	return r.number

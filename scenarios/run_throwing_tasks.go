@@ -21,7 +21,8 @@ func ControlTasks(first RunResult, rerun Rerun) (RunResult, error) {
 	}
 	isUsual := func(place string) bool { return slices.Contains(control.Questions.Tasks, place) }
 	v := first.Variation
-	if v.Provoked = slices.DeleteFunc(slices.Clone(first.Questions.Tasks), isUsual); len(v.Provoked) == 0 {
+	v.Provoked = slices.DeleteFunc(slices.Clone(first.Questions.Tasks), isUsual)
+	if len(v.Provoked) == 0 {
 		return first, nil
 	}
 	again, err := rerun(v)
@@ -40,7 +41,8 @@ func (a RunResult) isComplete() bool {
 func excusedTasks(log *history.Log, provoked []string) (places []string) {
 	for i := range log.End.BackgroundCrashes {
 		c := &log.End.BackgroundCrashes[i]
-		if c.OnPurpose = c.OnPurpose && !slices.Contains(provoked, c.Failure.Place); c.OnPurpose {
+		c.OnPurpose = c.OnPurpose && !slices.Contains(provoked, c.Failure.Place)
+		if c.OnPurpose {
 			places = append(places, c.Failure.Place)
 		}
 	}

@@ -375,7 +375,8 @@ func (p *printer) pass(r *regression.Result) {
 // it is only recorded.
 func (p *printer) keepSummary() (stop func()) {
 	terminal := p.out
-	if p.out = io.MultiWriter(terminal, &p.summary); p.json {
+	p.out = io.MultiWriter(terminal, &p.summary)
+	if p.json {
 		p.out = &p.summary
 	}
 	return func() { p.out = terminal }

@@ -13,7 +13,8 @@ type Follower struct {
 func (f *Follower) Next(r *Recorder) (all [][]byte) {
 	c := &r.kept
 	fresh := Capture{Packets: c.Packets[max(0, f.read-c.Omitted):]}
-	if f.read = c.Omitted + len(c.Packets); len(fresh.Packets) == 0 {
+	f.read = c.Omitted + len(c.Packets)
+	if len(fresh.Packets) == 0 {
 		return nil
 	}
 	if f.ends == nil {

@@ -143,7 +143,8 @@ func (f *setupFile) watchFixture(at location, overwrites bool) {
 	}
 	f.atHunt = func() {
 		now, left := contentAt(at), f.left
-		if f.left = nil; f.initial == nil {
+		f.left = nil
+		if f.initial == nil {
 			f.initial = now
 			return
 		}
