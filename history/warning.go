@@ -2,7 +2,8 @@ package history
 
 import "github.com/zoobreak/zoobreak/history/recorded"
 
-// Warning is a reason to doubt a test, or something that went wrong without breaking a rule. It changes no verdict.
+// Warning is a reason to doubt a test, or something that went wrong without breaking a rule. Package history/warnings
+// says what each kind means for the verdict.
 type Warning struct {
 	Kind WarningKind `json:"kind"`
 	// Subject tells the warnings of one kind apart, as a signature does for findings: it has no times, ids or counts.
@@ -13,8 +14,10 @@ type Warning struct {
 	Rule    string `json:"rule,omitempty"`   // of OptionalRuleBroken, whose Subject is the signature
 	// Aliases is set if masking a secret changes the subject. Patterns match it with or without the mask.
 	Aliases recorded.Aliases `json:"aliases,omitempty"`
-	// Level, if set, is the least level of the setting strict that fails on this warning. Otherwise its kind decides that.
-	Level recorded.StrictLevel `json:"level,omitempty"`
+	// Verbose says that it shows only in verbose output and in reports.
+	Verbose bool `json:"verbose,omitempty"`
+	// Level is only in stored results, and has no effect.
+	Level int `json:"level,omitempty"`
 }
 
 // WarningKind is the kind of a Warning.
@@ -22,27 +25,19 @@ type WarningKind string
 
 // The kinds of Warning.
 const (
-	// ActionFailed: the command of an operator's action never succeeded.
-	ActionFailed WarningKind = "action-failed"
 	// DriverDied: the driver of a ready workload ended by itself.
 	DriverDied WarningKind = "driver-died"
-	// FailureIgnored: a command failed in the middle of a script, which went on and succeeded.
-	FailureIgnored WarningKind = "failure-ignored"
-	// OptionalRuleBroken: a rule is violated that is a finding only in a test that asks for all checks.
+	// OptionalRuleBroken: a rule is violated that not every system promises.
 	OptionalRuleBroken WarningKind = "optional-rule"
 	// ValuesLate: acknowledged values of a ready workload turned up only after the time that settle allows.
 	ValuesLate WarningKind = "values-late"
 	// ErrorMayBeHidden: a lost write counted as acknowledged, but had an output or a reply that no other write had. Or the final check
 	// exited with 0, but printed that something is false.
 	ErrorMayBeHidden WarningKind = "error-may-be-hidden"
-	// NoDisk: a finding follows a power loss that took files of a role which were not on a disk.
-	NoDisk WarningKind = "no-disk"
 	// PIDFileRemoved: a server could not start until the PID or lock file that a crash had left blank was removed.
 	PIDFileRemoved WarningKind = "pid-file-removed"
 	// CannotShowLoss: a ready workload passes even if all its servers lose their disks.
 	CannotShowLoss WarningKind = "cannot-show-loss"
-	// LossUnproven: the system did not come back from that, so it is not known whether it would.
-	LossUnproven WarningKind = "loss-unproven"
 )
 
 // Same reports whether two warnings are occurrences of one problem.

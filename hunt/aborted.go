@@ -20,7 +20,7 @@ func acceptedAborts(x Run, accept []string) []history.Warning {
 		return nil
 	}
 	return []history.Warning{{
-		Kind: warnings.AbortAccepted, Subject: x.Seen[i].Rule,
+		Kind: warnings.BugAccepted, Subject: x.Seen[i].Rule,
 		Message: "the accepted " + x.Seen[i].Rule + " ends its run, of which only the safety so far is then checked",
 		Remedy:  "fix or avoid it, because it can hide other bugs",
 	}}

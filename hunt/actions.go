@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -18,7 +19,7 @@ func (s *Summary) warnOfFailedActions(all []*scenarios.Scenario) {
 		for _, a := range scenario.System.Actions {
 			if t := s.Faults[string(a.Kind())]; t.Fired >= enough && t.Mattered == 0 {
 				s.warn(scenario.Name, history.Warning{
-					Kind: history.ActionFailed, Subject: a.Name, Message: fmt.Sprintf("the action %s ran %d times, and never exited with 0", a.Name, t.Fired),
+					Kind: warnings.CommandAlwaysFails, Subject: a.Name, Message: fmt.Sprintf("the action %s ran %d times, and never exited with 0", a.Name, t.Fired),
 					Remedy: "read what it prints with zoobreak run --output",
 				})
 			}

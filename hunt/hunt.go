@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/internal/effort"
 	"github.com/zoobreak/zoobreak/hunt/internal/lab"
 	"github.com/zoobreak/zoobreak/hunt/search"
@@ -62,7 +61,7 @@ func newHunt(c Config, runner *lab.Runner) *hunt {
 	for _, s := range c.Scenarios {
 		h.profiles = append(h.profiles, trial.ProfileOf(s))
 	}
-	h.summary.strict, h.summary.strict2 = c.strictOnes(warnings.Level1), c.strictOnes(warnings.Level2)
+	h.summary.strict = c.strictOnes()
 	h.summary.expect(c.names(), c.Expected, c.Strategy != "")
 	return h
 }

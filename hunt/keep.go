@@ -20,7 +20,7 @@ func (r *Repro) Measure(ctx context.Context, pool *worker.Pool, o neighbors.Opti
 	if g.record == nil || g.edited || needsWatchdog(g.record.Finding) {
 		return nil
 	}
-	g.strict = false // the rate is that of the plan's own failure
+	g.onlyOwn = true // the rate is that of the plan's own failure
 	run := func(p *scenarios.Plan) (neighbors.Trial, error) {
 		tried, _, err := g.try(g.shown.Of.Trial(trial.Neighbor, p, 0))
 		return tried, err

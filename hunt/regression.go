@@ -26,7 +26,8 @@ type regression struct {
 	record *Saved            // nil if the plan does not say what it showed
 	stored *neighbors.Stored // may be nil
 	edited bool              // since it was saved
-	strict bool
+	// onlyOwn says that a neighbor fails only by the finding of the plan, and not by any other.
+	onlyOwn bool
 
 	runner *lab.Runner
 	shown  trial.Trial // how a run that is shown is made, without its plan
@@ -62,7 +63,6 @@ func newRegression(p *scenarios.Plan, record *Saved, stored *neighbors.Stored, o
 		asSaved.Scenario = stored.Original.Scenario
 	}
 	g := &regression{Options: o, plan: p, record: record, edited: record != nil && Edited(p, record.PlanSum) && Edited(&asSaved, record.PlanSum)}
-	g.strict = o.Scenario != nil && o.Scenario.Settings.Strict != 0
 	if !g.edited { // otherwise the rate and the original are those of another plan
 		g.stored = stored
 	}

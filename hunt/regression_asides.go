@@ -5,27 +5,21 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
-// asides collects what the neighbors of a saved plan show other than its failure. They run at the same time.
+// asides collects the warnings of the neighbors of a saved plan. They run at the same time.
 type asides struct {
 	mu    sync.Mutex
 	byKey map[string]history.Warning
 }
 
-func (a *asides) add(o *outcome.Outcome, accepted []string) {
-	all := slices.Clone(o.Warnings)
-	for _, f := range NotAccepted(o, accepted) {
-		w, _ := judge.OtherFinding(f, false)
-		all = append(all, w)
-	}
+func (a *asides) add(o *outcome.Outcome) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for _, w := range all {
+	for _, w := range o.Warnings {
 		key := string(w.Kind) + " " + w.Subject
 		if old, known := a.byKey[key]; !known || w.Message < old.Message { // the order of the runs must not matter
 			a.byKey[key] = w
@@ -40,7 +34,7 @@ func (a *asides) mayBeBugs(own *outcome.Outcome) (all []history.Warning) {
 	for _, key := range slices.Sorted(maps.Keys(a.byKey)) {
 		w := a.byKey[key]
 		isSame := func(x history.Warning) bool { return x.Kind == w.Kind && x.Subject == w.Subject }
-		if warnings.GroupOf(w.Kind) == warnings.MayBeBug && !slices.ContainsFunc(own.Warnings, isSame) {
+		if warnings.IsOfProgram(w) && !slices.ContainsFunc(own.Warnings, isSame) {
 			all = append(all, w)
 		}
 	}

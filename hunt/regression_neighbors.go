@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history"
@@ -42,7 +41,7 @@ func (g *regression) search(c *checked, lost []string) (set *neighbors.Set, err 
 		case out == nil:
 			return tried, err
 		case tried.Result != neighbors.Failed:
-			seen.add(out, g.Accepted)
+			seen.add(out)
 			return tried, nil
 		}
 		if out, err = g.confirm(p, out); err != nil {
@@ -117,12 +116,8 @@ func (g *regression) confirm(p *scenarios.Plan, seen *outcome.Outcome) (*outcome
 }
 
 func (g *regression) resultOf(o *outcome.Outcome) neighbors.Result {
-	stands := func(f outcome.Finding) bool {
-		_, stands := judge.OtherFinding(f, g.strict)
-		return stands
-	}
 	switch others := NotAccepted(o, g.Accepted); {
-	case g.showsFailure(o) || slices.ContainsFunc(others, stands):
+	case g.showsFailure(o) || len(others) > 0 && !g.onlyOwn:
 		return neighbors.Failed
 	case len(others) > 0:
 		return neighbors.OtherFinding

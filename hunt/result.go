@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/card"
 	"github.com/zoobreak/zoobreak/hunt/coverage"
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
@@ -56,7 +55,7 @@ type Program struct {
 
 	ExpectedBy map[string][]string `json:"expected_by,omitempty"` // Expects, by scenario
 	Strict     []string            `json:"strict,omitempty"`      // the scenarios with that setting
-	Strict2    []string            `json:"strict_2,omitempty"`    // those of them at level 2
+	Strict2    []string            `json:"strict_2,omitempty"`    // only in stored results; they are in Strict too
 }
 
 // Fingerprint tells scenarios of the same names apart, by their tiers and their first plans: a file
@@ -204,7 +203,7 @@ func Begin(c Config, version, revision string) *Result {
 		r.Program.Scenarios = append(r.Program.Scenarios, s.Name)
 		r.Program.Expects = append(r.Program.Expects, c.Expected[s.Name]...)
 	}
-	r.Program.Strict, r.Program.Strict2 = c.strictOnes(warnings.Level1), c.strictOnes(warnings.Level2)
+	r.Program.Strict = c.strictOnes()
 	r.Program.Plans, r.Program.Schedule = Fingerprint(c.Scenarios...), c.Schedule
 	if c.Strategy != "" {
 		r.Program.Start = fmt.Sprintf("seed %d, split by %d", c.From, max(c.Shard.Of, 1))
@@ -333,7 +332,7 @@ func recordOfSeed(j job, r seedResult) Run {
 // the runs, not that of shrinking and repeating.
 func (r *Result) Summary() Summary {
 	s := newSummary(r.Program.Accept)
-	s.strict, s.strict2 = r.Program.Strict, r.Program.Strict2
+	s.strict = r.Program.Strict
 	s.expect(r.Program.Scenarios, r.expectedBy(), r.Program.Strategy != "")
 	for _, x := range r.Runs {
 		s.add(x, r.Program.Accept)

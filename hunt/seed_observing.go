@@ -95,7 +95,7 @@ func (c *Config) reportsAny(out *outcome.Outcome) bool {
 }
 
 func doubtsOf(out *outcome.Outcome) []history.Warning {
-	return slices.DeleteFunc(slices.Clone(out.Warnings), func(w history.Warning) bool { return !warnings.IsDoubt(w) })
+	return slices.DeleteFunc(slices.Clone(out.Warnings), func(w history.Warning) bool { return !warnings.IsOfProgram(w) })
 }
 
 // addShared counts the observing runs of a seed that no earlier seed has had.

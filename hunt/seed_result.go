@@ -201,7 +201,7 @@ func (run judgedRun) untested() *history.Warning {
 	w := &history.Warning{Kind: warnings.RunUndecided, Subject: run.Pattern, Remedy: "the seed's other runs count, but what that pattern looks for was not tested"}
 	switch {
 	case hung && run.Plan != nil && time.Duration(run.Plan.Duration) > time.Minute: // a worker's patience is sized for runs of seconds
-		w.Kind, w.Subject, w.Remedy = warnings.LongOutageUntested, "", "let the program wait between its retries"
+		w.Kind, w.Subject, w.Remedy = warnings.PartlyTested, "", "let the program wait between its retries"
 		w.Message = "a run with an outage of minutes took too much real time, so the recovery from such an outage was not tested"
 	case o.Setup != nil:
 		w.Message = what + " has no verdict: " + o.Setup.What()

@@ -90,7 +90,6 @@ type Summary struct {
 	shared     map[string]bool           // the observing runs that are counted
 	gapsOfAll  []string                  // the entries of Hollow that are about all runs together
 	strict     []string                  // the scenarios with that setting
-	strict2    []string                  // those of them at level 2
 	blind      []string                  // the scenarios that cannot show a lost write
 	silenced   []reports.Warning         // accepted warnings of the whole hunt, which a merge must count again
 

@@ -40,7 +40,7 @@ func (h *hunt) warnOfAcceptedVariants() {
 		h.beginStep(fmt.Sprintf("checking whether the acceptance of %q covers several bugs", pattern))
 		if causes := h.causesOf(samples); len(causes) > 1 {
 			h.summary.warn(samples[0].Scenario.Name, history.Warning{
-				Kind: warnings.VariantsAccepted, Subject: pattern,
+				Kind: warnings.BugAccepted, Subject: pattern,
 				Message: fmt.Sprintf("the acceptance of %q covers %d variants, which may be different bugs: %s", pattern, len(causes), strings.Join(causes, "; ")),
 				Remedy:  "hunt once without it and with keep-going, and look at each variant",
 			})

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
@@ -61,21 +60,20 @@ func (s *Summary) warn(scenario string, w history.Warning) {
 	s.Warnings = append(ofHunt, slices.DeleteFunc(slices.Clone(s.Warnings), isOfHunt)...)
 }
 
-// strictOnes names the scenarios that fail on the warnings of a level.
-func (c *Config) strictOnes(level warnings.Level) (names []string) {
+// strictOnes names the scenarios that also fail on the notes about the program.
+func (c *Config) strictOnes() (names []string) {
 	for _, s := range c.Scenarios {
-		if s.Settings.Strict >= level {
+		if s.Settings.Strict {
 			names = append(names, s.Name)
 		}
 	}
 	return names
 }
 
-// failingWarnings returns the kinds of those. The warnings of single runs have become findings, so these arose later.
+// failingWarnings returns the kinds of those that fail a scenario. The warnings of single runs have become findings, so these arose later.
 func (s *Summary) failingWarnings(scenario string) (kinds []history.WarningKind) {
-	failing := map[warnings.Level][]string{warnings.Level1: s.strict, warnings.Level2: s.strict2}
 	for _, w := range s.Warnings {
-		if w.Scenario == scenario && slices.Contains(failing[warnings.LevelOf(w.Warning)], scenario) {
+		if w.Scenario == scenario && warnings.Fails(w.Warning, slices.Contains(s.strict, scenario)) {
 			kinds = append(kinds, w.Kind)
 		}
 	}
@@ -103,18 +101,14 @@ func joinWarnings(a, b []reports.Warning) []reports.Warning {
 	return slices.CompactFunc(all, func(a, b reports.Warning) bool { return a.Scenario == b.Scenario && a.Same(b.Warning) })
 }
 
-// mistakeNotes are the warnings of a finding's run which say that the test itself, or a thread or worker that crashed, may be the cause.
+// mistakeNotes are the warnings of a finding's run which say that the test itself may be the cause.
 func mistakeNotes(o *outcome.Outcome) (notes []string) {
 	if o == nil {
 		return nil
 	}
 	for _, w := range o.Warnings {
 		switch w.Kind {
-		case history.OptionalRuleBroken:
-			if w.Rule == runchecks.BackgroundCrash || w.Rule == runchecks.BusyThread {
-				notes = append(notes, "In this run "+w.Message)
-			}
-		case history.NoDisk, history.ErrorMayBeHidden, history.FailureIgnored, warnings.CallsSuspect, warnings.CallsMisfit, warnings.ServersUnreached, warnings.LockUnshared:
+		case history.ErrorMayBeHidden, warnings.InputSuspect, warnings.CallsMisfit, warnings.ServersUnreached, warnings.LockUnshared:
 			notes = append(notes, "Check the test: "+w.Message+". Remedy: "+w.Remedy+".")
 		}
 	}

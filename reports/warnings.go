@@ -16,14 +16,12 @@ type Warning struct {
 	Seed     string `json:"seed,omitempty"` // of the first of these runs
 }
 
+// Result returns what the warning does to the verdict of its test.
+func (w Warning) Result() warnings.Result { return warnings.ResultOf(w.Kind) }
+
 // Lines returns the warning for a terminal or a log. The first line lacks the word "warning".
 func (w Warning) Lines() []string {
-	group := warnings.GroupOf(w.Kind)
-	weight := group.Phrase()
-	if group == warnings.MayBeBug && warnings.LevelOf(w.Warning) == warnings.Level2 {
-		weight += "; fails only with strict=2"
-	}
-	about := fmt.Sprintf("  Kind:     %s (%s)", oneLine(string(w.Kind)), weight)
+	about := fmt.Sprintf("  Kind:     %s (%s)", oneLine(string(w.Kind)), w.Result().Phrase())
 	if w.Scenario != "" {
 		about += ", in " + oneLine(w.Scenario)
 	}

@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/habits"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -19,16 +18,11 @@ func (s *Scenario) mayHaveHabits() bool {
 	return usesZooKeeper && s.unknownGuests && s.Service != noService && s.System.ReadyWorkload() == nil
 }
 
-// LacksHabits reports whether level 2 of strict would add the check of habits to the scenario.
-func LacksHabits(s *Scenario) bool {
-	return s.Settings.Strict < warnings.Level2 && s.mayHaveHabits()
-}
-
 // mayAwaitHabits reports whether a seed may repeat a plan with a wait for the habits. The plan must have faults, and leave a
 // whole system when they end.
 func (b *binding) mayAwaitHabits() bool {
 	p := b.plan
-	if b.scenario.Settings.Strict < warnings.Level2 || !b.scenario.mayHaveHabits() || p.Beyond || len(p.Lasting) > 0 {
+	if !b.scenario.mayHaveHabits() || p.Beyond || len(p.Lasting) > 0 {
 		return false
 	}
 	lasts := func(c fault.Clause) bool { return c.Kind == fault.QuietEnd || losesData(c) }

@@ -81,8 +81,10 @@ func (set *CheckerSet) checkHistory(log *history.Log, out *outcome.Outcome) (che
 			x.Reason = ""
 		}
 		switch {
-		case isOptional && !(set.scenario.Settings.AllChecks && marked.InAllChecks()):
+		case marked.OnRequest && !set.scenario.Settings.AllChecks:
 			unasked = append(unasked, x)
+		case isOptional && !set.scenario.Settings.AllChecks:
+			checks = append(checks, ifViolated(x)...)
 		case !complete && len(x.Findings)+len(x.Excused) == 0:
 		case set.mayLackPremise(c) && x.Verdict != outcome.Pass && x.Verdict != outcome.Fail:
 		case i < len(set.own) && runchecks.StarvedByDeadlock(x, log):
@@ -94,12 +96,16 @@ func (set *CheckerSet) checkHistory(log *history.Log, out *outcome.Outcome) (che
 	return checks, unasked
 }
 
-// byNewOptionalChecker reports whether a finding is of an optional checker that "checks: all" does not cover.
-func (set *CheckerSet) byNewOptionalChecker(f outcome.Finding) bool {
-	return slices.ContainsFunc(slices.Concat(set.own, set.service), func(c checkers.Checker) bool {
-		marked, isOptional := c.(optional.Checker)
-		return isOptional && marked.Name() == f.Checker && !marked.InAllChecks()
-	})
+// ifViolated returns the result of a checker that the test has not chosen, unless it passes: that must not make a run conclusive.
+// The name "optional-rule" accepts its findings.
+func ifViolated(x outcome.Check) []outcome.Check {
+	if len(x.Findings)+len(x.Excused) == 0 {
+		return nil
+	}
+	for i := range x.Findings {
+		x.Findings[i].Warning = history.OptionalRuleBroken
+	}
+	return []outcome.Check{x}
 }
 
 // examineCutShort runs a test's own checker on a run that ended early. It may rely on a whole run, so its panic is no failure.

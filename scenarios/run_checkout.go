@@ -20,7 +20,7 @@ func (b *binding) newView() *view.View {
 
 func cacheWarning(cache, detail string) history.Warning {
 	return history.Warning{
-		Kind: warnings.OutdatedCache, Subject: cache,
+		Kind: warnings.InputSuspect, Subject: cache,
 		Message: cache + " may contain a time of this machine, and files look older in a run, so a program may take it for up to date" + detail,
 		Remedy:  "if it is a cache, delete or rebuild it",
 	}

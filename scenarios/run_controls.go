@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Questions are what one run of real processes cannot decide about itself. Each has a Control, which answers it with more runs.
@@ -17,9 +16,8 @@ type Questions struct {
 	HasFaults bool     `json:"has_faults,omitempty"`
 	// Cache is set if a run that passes has read a file that may contain a real time.
 	Cache *SuspectCache `json:"cache,omitempty"`
-	// Logged warns of the programming errors that a run without findings has logged after a fault. Strict says if they fail it.
+	// Logged warns of the programming errors that a run without findings has logged after a fault.
 	Logged []history.Warning `json:"logged,omitempty"`
-	Strict warnings.Level    `json:"strict,omitempty"`
 }
 
 // questionsOf returns those that the history of a complete run raises, before its verdict is settled.
@@ -28,7 +26,7 @@ func (b *binding) questionsOf(log *history.Log, v Variation) (q Questions) {
 		return q
 	}
 	q.Tasks, q.HasFaults = excusedTasks(log, v.Provoked), len(b.plan.Faults) > 0
-	q.Logged, q.Strict = runchecks.LoggedErrors(log), b.scenario.Settings.Strict
+	q.Logged = runchecks.LoggedErrors(log)
 	return q
 }
 

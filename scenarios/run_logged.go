@@ -20,6 +20,6 @@ func ControlLogged(first RunResult, rerun Rerun) (RunResult, error) {
 	}
 	out.Warnings = slices.Clip(out.Warnings)
 	out.Warn(runchecks.WithoutUsualErrors(slices.Clone(q.Logged), control.Outcome.History)...)
-	judge.Close(out, q.Strict)
+	judge.Close(out, judge.Run{})
 	return first, nil
 }

@@ -49,14 +49,13 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.
 // describeRun adds what the scenario and the plan say about a run.
 func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	s, p := set.scenario, set.plan
-	run.Seed, run.Strict = p.Seed, s.Settings.Strict
+	run.Seed, run.Strict, run.KnownDefects = p.Seed, s.Settings.Strict, s.Settings.KnownDefects
 	run.Checkers, run.NeedData = set.All(), set.needData
 	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands || s.HasGoProcesses()
 	run.Tests = set.testClients()
 	run.Beyond, run.Lasting = p.Beyond, len(p.Lasting) > 0
 	run.BrokenChecker = s.brokenSource() != nil
 	run.ReusedVersion, run.NarrowWindow = set.byReusedVersion(log), set.byNarrowWindow()
-	run.NewRule = set.byNewOptionalChecker
 	for _, c := range set.own {
 		run.Custom = append(run.Custom, c.Name())
 	}
@@ -66,7 +65,9 @@ func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 }
 
 // closeLedger must follow the last warning that is added to an outcome.
-func (s *Scenario) closeLedger(out *outcome.Outcome) { judge.Close(out, s.Settings.Strict) }
+func (s *Scenario) closeLedger(out *outcome.Outcome) {
+	judge.Close(out, judge.Run{Strict: s.Settings.Strict, KnownDefects: s.Settings.KnownDefects})
+}
 
 func noteUnchecked(out *outcome.Outcome, notes ...outcome.Unchecked) {
 	for _, note := range notes {

@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/disk/simdisk"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/lib/invariant"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
@@ -38,7 +37,7 @@ func (b *binding) forRunner(v *view.View) *resolved.Scenario {
 	r.Secrets, r.Arguments = s.secrets(), s.argumentTexts()
 	r.DelayedPackages, r.Roles = p.Packages, b.clientRoles()
 	r.Properties = b.awaitedProperties()
-	r.AwaitsSilence = s.Settings.Strict >= warnings.Level2 && !b.rules.SilenceUnawaited
+	r.AwaitsSilence = !b.rules.SilenceUnawaited && (!b.rules.WaitsOnlyIfStrict || s.Settings.StrictWaits)
 	if r.GuestChecks.Converge > 0 && !p.GuestServers { // the test has chosen it for outages of seconds
 		r.GuestChecks.Converge += 2 * r.Backoff
 	}

@@ -70,7 +70,7 @@ func (set *CheckerSet) addEnsembleCheckers() {
 			set.service[i] = runchecks.LeaksOf(c, false)
 		}
 	}
-	set.service = append(set.service, optional.Checker{Checker: runchecks.LeaksOf(guestchecks.Clients(), true)})
+	set.service = append(set.service, optional.Checker{Checker: runchecks.LeaksOf(guestchecks.Clients(), true), OnRequest: true})
 }
 
 // ensembleRoles returns, by the numbers of their processes, the roles that may use the ensemble.

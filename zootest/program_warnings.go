@@ -44,7 +44,7 @@ func takeDropped() []properties.Property {
 func (a *assertions) warnOfPrograms(end *history.End) {
 	for _, p := range takeDropped() {
 		end.Warnings = append(end.Warnings, history.Warning{
-			Kind: warnings.PropertyDropped, Subject: p.Name,
+			Kind: warnings.PropertyUntested, Subject: p.Name,
 			Message: fmt.Sprintf("%s %q: tested nothing, because a program has made this option, and the hunt never got it", p.Kind, p.Name),
 			Remedy:  "pass it to Hunt, after the program; a program states its own conditions with p.Eventually and t.Error",
 		})

@@ -61,7 +61,7 @@ func (h *goTest) warnOfRace(f *outcome.Finding) {
 	}
 	h.warn(w)
 	fmt.Println(printable.Lines(f.Detail))
-	if h.settings.Strict != warnings.Lax {
+	if h.settings.Strict {
 		h.t.Error("zootest: the test is strict, and that race may be a bug")
 	}
 }

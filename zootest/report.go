@@ -54,7 +54,7 @@ func (h *goTest) writeOverview(r *regression.Result, summary string) string {
 		err = reportdir.Hunt(dir, r.Overview(summary))
 	}
 	if err != nil {
-		h.warn(regression.Warning(warnings.NotSaved, "report", "writing the report of the hunt: %v", err))
+		h.warn(regression.Warning(warnings.MachineLimit, "report", "writing the report of the hunt: %v", err))
 		return ""
 	}
 	return "\nReport: " + printable.Line(filepath.Join(dir, reports.CampaignPage))

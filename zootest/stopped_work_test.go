@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -19,22 +18,14 @@ const (
 	expiryCut = "at 3s for 6s cut client 1"
 )
 
-// signaturesAt runs two clients at a level of strict, and returns the signatures of the findings.
-func signaturesAt(t *testing.T, level warnings.Level, program func(*Process, *zk.Conn), faults ...string) (signatures []string) {
+// signaturesOfTwo runs two clients, and returns the signatures of the findings.
+func signaturesOfTwo(t *testing.T, program func(*Process, *zk.Conn), faults ...string) (signatures []string) {
 	t.Helper()
 	s := scenario("faults", World{Clients: 2}.orDefault(), func(p *Process) { withSession(p, func(conn *zk.Conn) { program(p, conn) }) })
-	s.Settings.Strict = level
 	for _, f := range runWith(t, s, faults...).Findings() {
 		signatures = append(signatures, f.Signature)
 	}
 	return signatures
-}
-
-// doubtsOf returns those of level 2. It requires that the run passes at level 1.
-func doubtsOf(t *testing.T, program func(*Process, *zk.Conn), faults ...string) []string {
-	t.Helper()
-	require.Empty(t, signaturesAt(t, warnings.Level1, program, faults...))
-	return signaturesAt(t, warnings.Level2, program, faults...)
 }
 
 func attemptRead(p *Process, conn *zk.Conn) error {
@@ -49,23 +40,23 @@ func inBackground(work func(*Process, *zk.Conn)) func(*Process, *zk.Conn) {
 	}
 }
 
-func TestCallsThatCeaseAfterAFailureAreADoubt(t *testing.T) {
+func TestCallsThatCeaseAfterAFailureAreAFinding(t *testing.T) {
 	untilError := func(p *Process, conn *zk.Conn) {
 		for p.Running() && attemptRead(p, conn) == nil {
 			time.Sleep(time.Second)
 		}
 	}
-	require.Equal(t, []string{"attempt: read; no call follows a failure"}, doubtsOf(t, inBackground(untilError), briefCut))
-	require.Equal(t, []string{"attempt: read; the program returns after an error"}, doubtsOf(t, untilError, briefCut))
+	require.Equal(t, []string{"attempt: read; no call follows a failure"}, signaturesOfTwo(t, inBackground(untilError), briefCut))
+	require.Equal(t, []string{"attempt: read; the program returns after an error"}, signaturesOfTwo(t, untilError, briefCut))
 
-	require.Empty(t, doubtsOf(t, inBackground(func(p *Process, conn *zk.Conn) {
+	require.Empty(t, signaturesOfTwo(t, inBackground(func(p *Process, conn *zk.Conn) {
 		for ; p.Running(); time.Sleep(time.Second) {
 			if attemptRead(p, conn) != nil {
 				time.Sleep(time.Minute)
 			}
 		}
 	}), briefCut), "a backoff")
-	require.Empty(t, doubtsOf(t, inBackground(func(p *Process, conn *zk.Conn) {
+	require.Empty(t, signaturesOfTwo(t, inBackground(func(p *Process, conn *zk.Conn) {
 		for range 5 {
 			attemptRead(p, conn)
 			time.Sleep(time.Second)
@@ -74,7 +65,7 @@ func TestCallsThatCeaseAfterAFailureAreADoubt(t *testing.T) {
 }
 
 func TestADeposedLeaderMayCeaseItsCalls(t *testing.T) {
-	require.Empty(t, doubtsOf(t, func(p *Process, conn *zk.Conn) {
+	require.Empty(t, signaturesOfTwo(t, func(p *Process, conn *zk.Conn) {
 		time.Sleep(time.Duration(p.Index()) * 100 * time.Millisecond)
 		for ; p.Running(); time.Sleep(500 * time.Millisecond) {
 			for isOwner(conn) && p.Running() && p.Attempt("lead", func() error { return slowRead(conn) }) == nil {
@@ -105,7 +96,7 @@ func awaitOwnership(p *Process, conn *zk.Conn) bool {
 	return p.Running()
 }
 
-func TestACallThatNeverReturnsIsADoubt(t *testing.T) {
+func TestACallThatNeverReturnsIsAFinding(t *testing.T) {
 	afterError := func(then func(*Process)) func(*Process, *zk.Conn) {
 		return inBackground(func(p *Process, conn *zk.Conn) {
 			for ; p.Running(); time.Sleep(time.Second) {
@@ -116,20 +107,20 @@ func TestACallThatNeverReturnsIsADoubt(t *testing.T) {
 		})
 	}
 	hangs := func(p *Process) { p.Attempt("read", func() error { <-p.Context().Done(); return nil }) }
-	require.Equal(t, []string{"attempt: read; it never returns"}, doubtsOf(t, afterError(hangs), briefCut))
+	require.Equal(t, []string{"attempt: read; it never returns"}, signaturesOfTwo(t, afterError(hangs), briefCut))
 
 	panics := func(p *Process) {
 		defer func() { _ = recover() }()
 		p.Attempt("read", func() error { panic("no result") })
 	}
-	require.Empty(t, doubtsOf(t, afterError(panics), briefCut))
-	require.Empty(t, doubtsOf(t, func(p *Process, conn *zk.Conn) {
+	require.Empty(t, signaturesOfTwo(t, afterError(panics), briefCut))
+	require.Empty(t, signaturesOfTwo(t, func(p *Process, conn *zk.Conn) {
 		p.Attempt("lock", func() error { awaitOwnership(p, conn); return nil })
 		<-p.Context().Done()
 	}, expiryCut), "a standby")
 }
 
-func TestAWatcherThatReturnsAtAnErrorIsADoubt(t *testing.T) {
+func TestAWatcherThatReturnsAtAnErrorIsAFinding(t *testing.T) {
 	watcher := func(atError func(*Process)) func(*Process, *zk.Conn) {
 		return func(p *Process, conn *zk.Conn) {
 			for ; p.Running(); time.Sleep(time.Second) {
@@ -141,8 +132,8 @@ func TestAWatcherThatReturnsAtAnErrorIsADoubt(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, []string{"view-converges: the program returns after an error"}, doubtsOf(t, watcher(func(*Process) {}), briefCut))
-	require.Empty(t, doubtsOf(t, watcher(func(p *Process) { p.Retract("/a") }), briefCut))
+	require.Equal(t, []string{"view-converges: the program returns after an error"}, signaturesOfTwo(t, watcher(func(*Process) {}), briefCut))
+	require.Empty(t, signaturesOfTwo(t, watcher(func(p *Process) { p.Retract("/a") }), briefCut))
 }
 
 // atLock lets each client hold a lock again and again. The turn must declare the release.
@@ -157,7 +148,7 @@ func atLock(turn func(*Process, *zk.Conn)) func(*Process, *zk.Conn) {
 	}
 }
 
-func TestAHoldThatStarvesItsWaitersIsADoubt(t *testing.T) {
+func TestAHoldThatStarvesItsWaitersIsAFinding(t *testing.T) {
 	holding := func(from, length time.Duration) func(*Process, *zk.Conn) {
 		return atLock(func(p *Process, conn *zk.Conn) {
 			time.Sleep(200 * time.Millisecond)
@@ -170,12 +161,12 @@ func TestAHoldThatStarvesItsWaitersIsADoubt(t *testing.T) {
 			conn.Delete("/owner", -1)
 		})
 	}
-	require.Equal(t, []string{"lock-granted: the holder never releases it"}, doubtsOf(t, holding(3*time.Second, time.Hour)))
-	require.Empty(t, doubtsOf(t, holding(3*time.Second, 30*time.Second)), "one long turn")
-	require.Empty(t, doubtsOf(t, holding(0, time.Hour)), "a leader")
+	require.Equal(t, []string{"lock-granted: the holder never releases it"}, signaturesOfTwo(t, holding(3*time.Second, time.Hour)))
+	require.Empty(t, signaturesOfTwo(t, holding(3*time.Second, 30*time.Second)), "one long turn")
+	require.Empty(t, signaturesOfTwo(t, holding(0, time.Hour)), "a leader")
 }
 
-func TestAnOverlapAfterAnInnerReleaseIsADoubt(t *testing.T) {
+func TestAnOverlapAfterAnInnerReleaseIsAFinding(t *testing.T) {
 	nested := func(innerUnlocks bool) func(*Process, *zk.Conn) {
 		return atLock(func(p *Process, conn *zk.Conn) {
 			p.Acquired(0)
@@ -188,9 +179,9 @@ func TestAnOverlapAfterAnInnerReleaseIsADoubt(t *testing.T) {
 			}
 		})
 	}
-	require.Equal(t, []string{"one-holder: overlap; after an inner release"}, doubtsOf(t, nested(true)))
-	require.Empty(t, doubtsOf(t, nested(false)))
-	require.Empty(t, doubtsOf(t, atLock(func(p *Process, conn *zk.Conn) {
+	require.Equal(t, []string{"one-holder: overlap; after an inner release"}, signaturesOfTwo(t, nested(true)))
+	require.Empty(t, signaturesOfTwo(t, nested(false)))
+	require.Empty(t, signaturesOfTwo(t, atLock(func(p *Process, conn *zk.Conn) {
 		p.Acquired(0)
 		time.Sleep(400 * time.Millisecond)
 		p.Released()
@@ -212,8 +203,8 @@ func TestAnExcuseEndsOnceTheSystemIsHealthy(t *testing.T) {
 			}
 		}
 	}
-	require.Equal(t, []string{"attempt: serve; busy"}, doubtsOf(t, failsAt(12), fault))
-	require.Empty(t, doubtsOf(t, failsAt(3), fault))
+	require.Equal(t, []string{"attempt: serve; busy"}, signaturesOfTwo(t, failsAt(12), fault))
+	require.Empty(t, signaturesOfTwo(t, failsAt(3), fault))
 
 	lateFrom := func(second time.Duration) func(*Process, *zk.Conn) {
 		return func(p *Process, _ *zk.Conn) {
@@ -225,8 +216,8 @@ func TestAnExcuseEndsOnceTheSystemIsHealthy(t *testing.T) {
 			<-p.Context().Done()
 		}
 	}
-	require.Equal(t, []string{"within: served"}, doubtsOf(t, lateFrom(11), fault))
-	require.Empty(t, doubtsOf(t, lateFrom(2), fault))
+	require.Equal(t, []string{"within: served"}, signaturesOfTwo(t, lateFrom(11), fault))
+	require.Empty(t, signaturesOfTwo(t, lateFrom(2), fault))
 }
 
 func TestARefusalIsNoLostConnection(t *testing.T) {
@@ -239,8 +230,8 @@ func TestARefusalIsNoLostConnection(t *testing.T) {
 		}
 		<-p.Context().Done()
 	}
-	require.Equal(t, []string{"attempt: register; zk: node already exists"}, doubtsOf(t, createsTwice, "at 2s for 2s cut client 1"))
-	require.Empty(t, doubtsOf(t, createsTwice, "on replying [create:/member] 1 reset it"), "after a lost reply")
+	require.Equal(t, []string{"attempt: register; zk: node already exists"}, signaturesOfTwo(t, createsTwice, "at 2s for 2s cut client 1"))
+	require.Empty(t, signaturesOfTwo(t, createsTwice, "on replying [create:/member] 1 reset it"), "after a lost reply")
 }
 
 func TestARunCountsTheCallsThatAFaultWouldExcuse(t *testing.T) {
@@ -262,7 +253,7 @@ func TestTurnsAtALockExcuseNoSilenceOfAnotherGoroutine(t *testing.T) {
 		"attempt: read; it never returns":          func(p *Process) { p.Attempt("read", func() error { <-p.Context().Done(); return nil }) },
 		"attempt: read; no call follows a failure": func(*Process) {},
 	} {
-		require.Equal(t, []string{signature}, doubtsOf(t, func(p *Process, conn *zk.Conn) {
+		require.Equal(t, []string{signature}, signaturesOfTwo(t, func(p *Process, conn *zk.Conn) {
 			go func() {
 				for p.Running() && attemptRead(p, conn) == nil {
 					time.Sleep(time.Second)
@@ -303,7 +294,7 @@ func TestOnlyLevel2WaitsUntilTheTimeoutOfAProgramEnds(t *testing.T) {
 			conn.Delete("/owner", -1)
 		}),
 	} {
-		require.NotEmpty(t, doubtsOf(t, program), name)
+		require.NotEmpty(t, signaturesOfTwo(t, program), name)
 	}
 }
 
@@ -313,7 +304,6 @@ func TestAPlanOfEngine12WaitsForNoOpenCall(t *testing.T) {
 		time.Sleep(time.Second)
 		p.Attempt("read", func() error { <-p.Context().Done(); return nil })
 	})
-	s.Settings.Strict = warnings.Level2
 	for engine, waits := range map[int]bool{12: false, 13: true} {
 		plan := s.Draw(1)
 		plan.Faults, plan.Engine = nil, engine

@@ -71,10 +71,10 @@ func (h *goTest) warnOfLostTierB() {
 	}
 }
 
-// warnOfLostMode keeps the kind under which released tests accept it.
+// warnOfLostMode is for one that the test has asked for.
 func (h *goTest) warnOfLostMode(subject, text string) {
 	if os.Getenv(self.TierBLostEnv) != "" { // the text advises zoobreak test, which is what runs this test
 		text = "left out on the stock Go runtime: " + subject
 	}
-	h.warn(reports.Warning{Warning: history.Warning{Kind: warnings.SettingIgnored, Subject: subject, Message: text, Level: warnings.Level2}})
+	h.warn(reports.Warning{Warning: history.Warning{Kind: warnings.ToolchainLimit, Subject: subject, Message: text}})
 }

@@ -27,7 +27,7 @@ func logValues(r *checkers.Result, read *history.Op) []string {
 
 // readsLast leaves the values that were acknowledged, and those that were never written, to the other rules.
 func readsLast(valuesOf func(*checkers.Result, *history.Op) []string) optional.Checker {
-	return optionalChecker(readsRule, func(e *checkers.Evidence, r *checkers.Result) {
+	c := optionalChecker(readsRule, func(e *checkers.Evidence, r *checkers.Result) {
 		final := deciding(e, opname.FinalRead)
 		if final == nil {
 			return
@@ -47,6 +47,8 @@ func readsLast(valuesOf func(*checkers.Result, *history.Op) []string) optional.C
 			}
 		}
 	})
+	c.OnRequest = true
+	return c
 }
 
 // LogPrefix checks that each read of a log is a prefix of it, so that a reader can go on from the last offset that it has seen.

@@ -11,7 +11,6 @@ import (
 )
 
 // A program can fail only in a control run. No plan of the hunt replays that run, so it gives a warning, and no finding.
-// Level 1 of strict gains no cases, so only level 2 fails on it.
 
 // QuoteFailuresWithoutFaults warns of the programs' own failures in a control run without faults, unless the test accepts them.
 func QuoteFailuresWithoutFaults(out, control *outcome.Outcome, accepted []string) {
@@ -47,7 +46,7 @@ func ownFailures(run *outcome.Outcome) (all []outcome.Finding) {
 func quote(out *outcome.Outcome, f outcome.Finding, control, remedy string) {
 	if out.Verdict != outcome.Fail {
 		out.Warn(history.Warning{
-			Kind: warnings.FindingUnrepeated, Level: warnings.Level2, Rule: f.Rule, Subject: f.Signature,
+			Kind: warnings.FindingUnrepeated, Rule: f.Rule, Subject: f.Signature,
 			Message: control + " broke " + f.Rule + ": " + f.Message, Remedy: remedy,
 		})
 	}

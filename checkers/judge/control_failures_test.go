@@ -19,7 +19,7 @@ func TestAFailureOfAControlRunWithoutFaultsIsADoubtOfLevel2(t *testing.T) {
 	var out, accepting outcome.Outcome
 	QuoteFailuresWithoutFaults(&out, control, nil)
 	require.Len(t, out.Warnings, 1)
-	require.Equal(t, warnings.Level2, warnings.LevelOf(out.Warnings[0]))
+	require.Equal(t, warnings.Finding, warnings.ResultOf(out.Warnings[0].Kind))
 
 	QuoteFailuresWithoutFaults(&accepting, control, []string{"guest-panic [bug]"})
 	require.Empty(t, accepting.Warnings)

@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/zoobreak/zoobreak/checkers/habits"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // entry is one occurrence of something that has gone wrong.
@@ -25,13 +23,12 @@ type entry struct {
 	attempt   *history.Fact // the end of a call that may fail only because of a fault, if it is that
 	refusal   *history.Op   // the request whose refusal by ZooKeeper has made that call fail, if one has
 
-	check     int            // the index of its check in the outcome, or noCheck
-	previous  *entry         // the occurrence before it with the same signature
-	optional  bool           // the test has not asked for its rule
-	level     warnings.Level // of its warning, as in history.Warning
-	afterStop bool           // see recorded.Entry
-	innocent  string         // what a correct program may have done, if it is only a suspect
-	sent      int            // of such a suspect: see recorded.Entry
+	check     int    // the index of its check in the outcome, or noCheck
+	previous  *entry // the occurrence before it with the same signature
+	optional  bool   // the test has not asked for its rule
+	afterStop bool   // see recorded.Entry
+	innocent  string // what a correct program may have done, if it is only a suspect
+	sent      int    // of such a suspect: see recorded.Entry
 
 	decision
 	excuse recorded.Excused
@@ -90,7 +87,6 @@ func (j *judge) addCheck(c outcome.Check, index int) {
 		f := outcome.Finding{Checker: c.Name, Rule: x.Rule, Class: outcome.Bug, Message: x.Message, Evidence: x.Evidence, Defect: x.Defect}
 		e := j.add(f, noCheck, nil)
 		e.decision = byChecker(x)
-		e.warning.Level = e.level
 		e.excuse = recorded.Excused{Name: x.Name, Count: x.Count, One: x.One, Many: x.Many, When: x.When, Defect: x.Defect}
 	}
 }
@@ -99,9 +95,6 @@ func (j *judge) add(f outcome.Finding, check int, previous *entry) *entry {
 	cited := j.citedBy(f)
 	e := &entry{Finding: f, check: check, previous: previous, optional: check == noCheck, since: cited.earliest, at: cited.latest}
 	e.kind, e.failure = j.run.kindOf(f), j.failureOf(f, cited)
-	if j.run.NewRule.has(f) || f.Rule == habits.Rule {
-		e.level = warnings.Level2
-	}
 	if len(cited.processes) > 0 {
 		e.process = cited.processes[len(cited.processes)-1]
 	}
@@ -117,7 +110,7 @@ func (j *judge) add(f outcome.Finding, check int, previous *entry) *entry {
 	return e
 }
 
-// addProvoked adds a crash that breaks no rule by itself. It is a finding only in a strict test.
+// addProvoked adds a crash that no checker reports.
 func (j *judge) addProvoked(c recorded.ProvokedCrash) {
 	x := j.crashFailure(c.BackgroundCrash)
 	x.after, x.part = c.After, c.Part
@@ -127,7 +120,7 @@ func (j *judge) addProvoked(c recorded.ProvokedCrash) {
 	}
 	j.entries = append(j.entries, &entry{
 		Finding: describe(j.Log, c), kind: x.kind(), process: c.Client, since: c.At, at: c.At, failure: &x,
-		check: noCheck, optional: true, level: c.Level,
+		check: noCheck, optional: true,
 	})
 }
 

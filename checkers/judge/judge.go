@@ -10,20 +10,18 @@ import (
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Run is what the history does not say about its run.
 type Run struct {
-	Seed   string
-	Strict warnings.Level // each doubt up to this level is a finding
+	Seed string
+	// Strict makes a finding of each note about the program, and KnownDefects of each that names a library's defect.
+	Strict, KnownDefects bool
 
 	Checkers []checkers.Checker // all that have looked at the run
 	Custom   []string           // the names of the test's own
 	// Optional are the results of the checkers that the test has not asked for.
 	Optional []outcome.Check
-	// NewRule has those of their findings that fail only at level 2.
-	NewRule Selection
 	// Suspects are what has stopped, or was late, although a correct program might do the same.
 	Suspects []silence.Suspect
 	// NeedData names the checkers that assume that committed data lasts.
@@ -72,7 +70,7 @@ func Decide(log *history.Log, out *outcome.Outcome, run Run) {
 	for i := range out.Checks {
 		j.keepStanding(&out.Checks[i], i)
 	}
-	book := ledger{out, run.Strict}
+	book := ledger{out: out, run: run}
 	for _, e := range j.entries {
 		book.enter(e, run.Seed)
 	}
@@ -97,7 +95,6 @@ func (j *judge) rule(e *entry) {
 		}
 		if d := r.find(j, e); d.ruling != "" {
 			e.decision, e.excuse = d, r.excuseOf(e)
-			e.warning.Level = max(e.warning.Level, e.level)
 			return
 		}
 	}

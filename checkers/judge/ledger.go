@@ -16,11 +16,16 @@ import (
 
 // ledger adds to the ledger of an outcome, together with the warning or the finding that shows each doubt.
 type ledger struct {
-	out    *outcome.Outcome
-	strict warnings.Level
+	out *outcome.Outcome
+	run Run
+	// unjudged says that the run did not get far enough for a warning to be a finding.
+	unjudged bool
 }
 
-func (l ledger) fails(w history.Warning) bool { return warnings.Fails(w, l.strict) }
+func (l ledger) fails(w history.Warning) bool {
+	_, isDefect := defects.Find(w.Subject)
+	return !l.unjudged && warnings.Fails(w, l.run.Strict || l.run.KnownDefects && isDefect)
+}
 
 func (l ledger) enter(e *entry, seed string) {
 	line := recorded.Entry{
@@ -35,8 +40,8 @@ func (l ledger) enter(e *entry, seed string) {
 	}
 	switch {
 	case e.ruling != recorded.Doubted:
-	case l.fails(e.warning):
-		line.Ruling, line.Excuse, line.Signature = recorded.Stands, recorded.Excused{}, l.fail(e.Finding, e.warning)
+	case e.proven || l.fails(e.warning):
+		line.Ruling, line.Excuse, line.Signature = recorded.Stands, recorded.Excused{}, l.fail(e)
 	default:
 		line.Signature, line.Warning = e.warning.Subject, string(e.warning.Kind)
 		l.out.Warn(e.warning)
@@ -54,15 +59,20 @@ func (l ledger) enter(e *entry, seed string) {
 }
 
 // fail makes a finding of a doubt, and returns its signature.
-func (l ledger) fail(f outcome.Finding, w history.Warning) string {
+func (l ledger) fail(e *entry) string {
+	f, w := e.Finding, e.warning
 	row, _ := warnings.Find(w.Kind)
-	quote, strict := "A strict test has no warning that may be a bug.", "strict"
-	if warnings.LevelOf(w) == warnings.Level2 {
-		quote, strict = "At level 2, a strict test has no warning that may be a bug, and all of its modes work.", "strict at level 2"
-	}
-	f.Warning, f.Quote = w.Kind, cmp.Or(f.Quote, quote)
+	f.Warning = w.Kind
 	f.Signature = strings.TrimSuffix(f.Rule+": "+strings.TrimPrefix(w.Subject, f.Rule+": "), ": ")
-	f.Detail += fmt.Sprintf("This fails because the test is %s (%s). %s\n", strict, w.Kind, row.Meaning)
+	switch {
+	case e.proven:
+	case row.Result == warnings.Finding:
+		f.Quote = cmp.Or(f.Quote, "A program has no such failure.")
+		f.Detail += fmt.Sprintf("%s (%s). %s\n", row.Title, w.Kind, row.Meaning)
+	default:
+		f.Quote = cmp.Or(f.Quote, "A strict test has no note about the program.")
+		f.Detail += fmt.Sprintf("This fails because the test is strict (%s). %s\n", w.Kind, row.Meaning)
+	}
 	if f.Checker == strictChecker && w.Remedy != "" && f.Defect == "" { // a report gives the workaround of a defect
 		f.Detail += "Remedy: " + w.Remedy + ".\n"
 	}
@@ -83,14 +93,10 @@ func (l ledger) fail(f outcome.Finding, w history.Warning) string {
 const strictChecker = "strict"
 
 // Close enters the doubts that other parts of the simulator have raised as warnings. It may be called again after more warnings.
-func Close(out *outcome.Outcome, strict warnings.Level) {
-	l := ledger{out, strict}
-	if out.Setup != nil || out.Reason == runchecks.StoppedEarly {
-		l.strict = warnings.Lax
-	}
+func Close(out *outcome.Outcome, run Run) {
+	l := ledger{out: out, run: run, unjudged: out.Setup != nil || out.Reason == runchecks.StoppedEarly}
 	for _, w := range out.Warnings {
-		mayBeBug := warnings.IsDoubt(w) && warnings.GroupOf(w.Kind) == warnings.MayBeBug
-		if !mayBeBug && !l.fails(w) || slices.ContainsFunc(out.Ledger, func(e recorded.Entry) bool { return Quotes(w, e) }) {
+		if !warnings.IsOfProgram(w) || slices.ContainsFunc(out.Ledger, func(e recorded.Entry) bool { return Quotes(w, e) }) {
 			continue
 		}
 		f := outcome.Finding{Checker: strictChecker, Rule: cmp.Or(w.Rule, string(w.Kind)), Class: outcome.Bug, Message: w.Message}
@@ -99,9 +105,7 @@ func Close(out *outcome.Outcome, strict warnings.Level) {
 		}
 		l.enter(&entry{Finding: f, kind: recorded.OwnCheck, decision: decision{ruling: recorded.Doubted, warning: w}}, "")
 	}
-	if l.strict != warnings.Lax {
-		out.Warnings = slices.DeleteFunc(slices.Clone(out.Warnings), l.fails)
-	}
+	out.Warnings = slices.DeleteFunc(slices.Clone(out.Warnings), l.fails)
 	for _, c := range out.Checks {
 		for i := range c.Findings {
 			c.Findings[i].Repeats = nil // the ledger has counted them

@@ -26,7 +26,7 @@ func (j *judge) computation(e *entry) decision {
 		const margin = time.Second // a thread that was busy until the end of the run was last seen a little earlier
 		return f.Guest.Computed < longestComputation && f.Guest.Since.Add(f.Guest.Computed+margin) < j.End.At
 	}
-	w := optional.Warning(e.Finding, e.level)
+	w := optional.Warning(e.Finding)
 	w.Remedy = "if that is a computation, accept " + e.Rule + "; otherwise let the thread block or sleep"
 	return decision{ruling: recorded.Doubted, warning: w}.onlyIf(slices.ContainsFunc(j.citedBy(e.Finding).facts, hasEnded))
 }

@@ -16,12 +16,12 @@ func (j *judge) stalledAnyway(e *entry) decision {
 	return harmless.onlyIf(e.Rule == habits.Rule && slices.ContainsFunc(j.entries, (*entry).reportsStall))
 }
 
-// reportsStall includes the doubt about a library's defect, of which a strict test makes a finding only later.
+// reportsStall includes the doubt about a library's defect, which becomes a finding only later.
 func (e *entry) reportsStall() bool {
 	return e.kind == recorded.Progress && (e.ruling == recorded.Stands || e.ruling == recorded.Doubted && e.Defect != "")
 }
 
-// stoppedHabit is never a finding by itself, because a correct program may give up a habit.
+// stoppedHabit gives the finding a name of its own, by which a program that may give up a habit accepts it.
 func (j *judge) stoppedHabit(e *entry) decision {
 	return decision{ruling: recorded.Doubted, warning: history.Warning{
 		Kind: warnings.HabitStopped, Rule: e.Rule, Subject: e.Signature, Message: e.Message,

@@ -64,9 +64,9 @@ func (j *judge) optionalRule(e *entry) decision {
 	if e.optional && e.failure != nil && e.failure.after != "" {
 		return doubt(e, causes[e.failure.after])
 	}
-	return decision{ruling: recorded.Doubted, warning: optional.Warning(e.Finding, e.level)}.onlyIf(e.optional)
+	return decision{ruling: recorded.Doubted, warning: optional.Warning(e.Finding)}.onlyIf(e.optional)
 }
 
 func (j *judge) loggedOnly(e *entry) decision {
-	return decision{ruling: recorded.Doubted, warning: optional.Warning(e.Finding, e.level)}.onlyIf(j.run.LoggedOnly.has(e.Finding))
+	return decision{ruling: recorded.Doubted, warning: optional.Warning(e.Finding)}.onlyIf(j.run.LoggedOnly.has(e.Finding))
 }

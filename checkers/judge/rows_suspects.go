@@ -6,7 +6,6 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/silence"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // The row about what was declared, and has stopped or was late.
@@ -16,16 +15,16 @@ func (j *judge) addSuspect(s silence.Suspect) {
 	cited := j.citedBy(s.Finding)
 	j.entries = append(j.entries, &entry{
 		Finding: s.Finding, kind: s.Kind, process: s.Process, since: cited.earliest, at: cited.latest,
-		check: noCheck, level: warnings.Level2, innocent: s.Innocent, sent: s.Sent,
+		check: noCheck, innocent: s.Innocent, sent: s.Sent,
 	})
 }
 
-// unproven covers every suspect, so none stands unless the test is strict at level 2.
+// unproven makes a finding of each suspect that no earlier row has excused.
 func (j *judge) unproven(e *entry) decision {
 	if e.innocent == "" {
 		return decision{}
 	}
-	return doubt(e, e.innocent)
+	return unlikely(e, e.innocent)
 }
 
 func reportsReturn(e recorded.Entry) bool { return isOpen(e) && silence.IsReturn(e.Signature) }

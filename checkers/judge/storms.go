@@ -42,9 +42,7 @@ func (j *judge) decideStorms(book ledger) {
 		s := j.stormOf(x)
 		f := outcome.Finding{Checker: strictChecker, Rule: string(warnings.RetryStorm), Signature: warnings.Signature(s.warning())}
 		if s.isRetry() || j.reliesOn(s, f) {
-			w := s.warning()
-			w.Level = j.levelOfStorm(x.Shape)
-			book.out.Warn(w)
+			book.out.Warn(s.warning())
 			continue
 		}
 		e := &entry{Finding: f, kind: recorded.OwnCheck, process: x.Process, at: x.Noticed, decision: harmless}
@@ -64,24 +62,6 @@ func (j *judge) reliesOn(s storm, f outcome.Finding) bool {
 
 // onlyAnswers reports whether a server logs an error at the pace of its callers.
 func onlyAnswers(x recorded.RepeatedError) bool { return x.Process < 0 && 2*x.Prompted >= x.Rounds }
-
-// levelOfStorm is Level2 for an error that no incarnation has repeated as its first. Level 1 knows only that one, and a test
-// may have accepted it by its name.
-func (j *judge) levelOfStorm(shape string) warnings.Level {
-	all := j.End.RepeatedErrors
-	for i, x := range all {
-		precedes := func(earlier recorded.RepeatedError) bool {
-			endsBetween := func(f history.Fact) bool {
-				return f.Client == x.Process && earlier.Noticed <= f.At && f.At <= x.Since && held.EndsIncarnation(&f)
-			}
-			return earlier.Process == x.Process && !onlyAnswers(earlier) && !slices.ContainsFunc(j.Facts, endsBetween)
-		}
-		if x.Shape == shape && !slices.ContainsFunc(all[:i], precedes) {
-			return warnings.Lax
-		}
-	}
-	return warnings.Level2
-}
 
 // storm is a repeated error, with what the history shows of its process.
 type storm struct {

@@ -10,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 func emptyStory() *story { return &story{log: history.Log{End: &history.End{}}} }
@@ -52,27 +51,11 @@ func TestAStormNeedsASignOfARetry(t *testing.T) {
 			Process: 1, Shape: "it failed", Message: c.message, Since: 10 * second, Noticed: 13 * second, Until: 14 * second,
 			Lines: max(c.lines, 151), Rounds: 150, Prompted: c.prompted,
 		}}
-		out := c.run.decide(Run{Strict: warnings.Level2})
+		out := c.run.decide(Run{})
 		_, found := out.Find("retry-storm: it failed")
 		assert.Equal(t, c.isStorm, found, c.name)
 		assert.Equal(t, !c.isStorm, out.Ledger[0].Excuse.Name == "no-retry", c.name)
 	}
-}
-
-func TestAFurtherStormOfOneIncarnationIsOfLevel2(t *testing.T) {
-	const second = clock.Instant(time.Second)
-	failsOnSecond := func(process int, strict warnings.Level) bool {
-		s := emptyStory()
-		first := recorded.RepeatedError{Process: 1, Shape: "first", Message: "retrying", Noticed: 3 * second, Lines: 151, Rounds: 150}
-		further := first
-		further.Process, further.Shape = process, "further"
-		s.log.End.RepeatedErrors = []recorded.RepeatedError{first, further}
-		_, found := s.decide(Run{Strict: strict}).Find("retry-storm: further")
-		return found
-	}
-	assert.False(t, failsOnSecond(1, warnings.Level1))
-	assert.True(t, failsOnSecond(1, warnings.Level2))
-	assert.True(t, failsOnSecond(2, warnings.Level1))
 }
 
 func TestAnExpectedStormNeedsNoSign(t *testing.T) {
@@ -81,7 +64,6 @@ func TestAnExpectedStormNeedsNoSign(t *testing.T) {
 		s.log.End.RepeatedErrors = []recorded.RepeatedError{{
 			Process: process, Shape: "no session", Message: "no session", Noticed: clock.Instant(3 * time.Second), Lines: 151, Rounds: 150, Prompted: 150,
 		}}
-		run.Strict = warnings.Level1
 		_, found := s.decide(run).Find("retry-storm: no session")
 		return found
 	}

@@ -2,6 +2,7 @@ package judge
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/defects"
@@ -26,7 +27,9 @@ type row struct {
 type decision struct {
 	ruling  recorded.Ruling
 	warning history.Warning // of a doubt
-	reason  string          // why it is undecided
+	// proven makes a finding of a doubt, whatever the kind of its warning. That kind's name still accepts it.
+	proven bool
+	reason string // why it is undecided
 }
 
 var harmless = decision{ruling: recorded.Harmless}
@@ -100,16 +103,28 @@ func byChecker(x recorded.Excused) decision {
 		return harmless
 	}
 	w := history.Warning{Kind: warnings.Excused, Rule: x.Rule, Subject: x.Name, Message: x.Message, Remedy: x.Remedy}
-	return decision{ruling: recorded.Doubted, warning: w}
+	return decision{ruling: recorded.Doubted, warning: w, proven: slices.Contains(harmfulCauses, x.Name)}
 }
 
+// harmfulCauses explain a contradiction without excusing it.
+var harmfulCauses = []string{"same-token", "event-lost"}
+
 // doubt is the decision where the history cannot tell a bug from a consequence of what the simulator did.
+// A programming error is a bug whatever has provoked it.
 func doubt(e *entry, cause string) decision {
-	return decision{ruling: recorded.Doubted, warning: history.Warning{
+	return decision{ruling: recorded.Doubted, proven: e.kind == recorded.ProgrammingError, warning: history.Warning{
 		Kind: warnings.FailureInDoubt, Rule: e.Rule, Subject: e.subject(),
 		Message: fmt.Sprintf("this may be a bug, or may only follow from %s: %s", cause, e.quote()),
-		Remedy:  "check whether the program is wrong; " + warnings.HowToFail(e.level) + " makes this a finding, with a plan",
+		Remedy:  "check whether the program is wrong; ZOOBREAK_STRICT=1 makes this a finding, with a plan",
 	}}
+}
+
+// unlikely is the decision where only an unusual program is correct. It is a finding, which such a program accepts by its name.
+func unlikely(e *entry, innocent string) decision {
+	d := doubt(e, innocent)
+	d.proven = true
+	e.Detail += fmt.Sprintf("If this only follows from %s, accept %q.\n", innocent, d.warning.Subject)
+	return d
 }
 
 // subject tells the warnings about different entries apart, since only the first with each subject is shown. Signatures do not

@@ -25,7 +25,7 @@ func (s *story) decide(run Run, findings ...outcome.Finding) *outcome.Outcome {
 	s.log.End.At = s.now
 	Decide(&s.log, out, run)
 	out.Settle(0)
-	Close(out, run.Strict)
+	Close(out, run)
 	return out
 }
 
@@ -39,7 +39,7 @@ func (s *story) ruling(t *testing.T, run Run, f outcome.Finding) recorded.Ruling
 	if ruling == recorded.Doubted {
 		require.Contains(t, out.Warnings[0].Message, f.Message)
 	}
-	run.Strict = warnings.Level1
+	run.Strict = true
 	require.Equal(t, ruling == recorded.Stands || ruling == recorded.Doubted, s.decide(run, f).Verdict == outcome.Fail)
 	return ruling
 }
@@ -156,7 +156,7 @@ func TestALibraryDefectThatStallsCoversAStoppedHabit(t *testing.T) {
 			{Name: "programs", Excused: []recorded.Excused{other}},
 			{Name: habits.CheckerName, Findings: []outcome.Finding{{Checker: habits.CheckerName, Rule: habits.Rule}}},
 		}}
-		Decide(&s.log, out, Run{Strict: warnings.Level2, Checkers: []checkers.Checker{habits.Checker(nil, nil)}})
+		Decide(&s.log, out, Run{Checkers: []checkers.Checker{habits.Checker(nil, nil)}})
 		for _, f := range out.Findings() {
 			rules = append(rules, f.Rule)
 		}
@@ -216,37 +216,25 @@ func TestATeardownAfterAFailureIsADoubt(t *testing.T) {
 	require.Contains(t, out.Warnings[0].Message, lost)
 }
 
-func TestAStrictTestFailsOnlyOnWarningsThatMayBeBugs(t *testing.T) {
-	for kind, fails := range map[history.WarningKind]bool{history.DriverDied: true, history.ActionFailed: false} {
+func TestAStrictTestFailsOnlyOnWarningsAboutTheProgram(t *testing.T) {
+	for kind, fails := range map[history.WarningKind]bool{history.DriverDied: true, warnings.CommandAlwaysFails: false} {
 		out := &outcome.Outcome{Verdict: outcome.Pass, Warnings: []history.Warning{{Kind: kind}}}
-		Close(out, warnings.Level1)
-		Close(out, warnings.Level1)
+		Close(out, Run{Strict: true})
+		Close(out, Run{Strict: true})
 		require.Equal(t, fails, out.Verdict == outcome.Fail, kind)
 		require.Equal(t, len(out.Findings()), len(out.Ledger), kind)
 	}
 }
 
-func TestALostModeFailsOnlyAtLevel2(t *testing.T) {
-	lost := warnings.ModeLost("threads", "VM 9", "no thread is slow", "use VM 8")
-	out := &outcome.Outcome{Verdict: outcome.Pass, Warnings: []history.Warning{lost}}
-	Close(out, warnings.Level1)
-	require.Equal(t, &outcome.Outcome{Verdict: outcome.Pass, Warnings: []history.Warning{lost}}, out)
-	Close(out, warnings.Level2)
-	require.Equal(t, "toolchain-limit: threads", out.Findings()[0].Signature)
-	require.Empty(t, out.Warnings)
-}
-
-func TestANewOptionalRuleFailsOnlyAtLevel2(t *testing.T) {
-	run := Run{
-		Optional: []outcome.Check{{Findings: []outcome.Finding{{Checker: "tidy", Rule: "tidy", Signature: "tidy: litter"}}}},
-		NewRule:  func(f outcome.Finding) bool { return f.Checker == "tidy" },
-		Strict:   warnings.Level1,
+func TestKnownDefectsFailsOnADefectThatOnlyDelays(t *testing.T) {
+	findings := func(run Run, subject string) []outcome.Finding {
+		out := &outcome.Outcome{Verdict: outcome.Pass, Warnings: []history.Warning{{Kind: warnings.SlowFailover, Subject: subject}}}
+		Close(out, run)
+		return out.Findings()
 	}
-	out := newStory().at(0).decide(run)
-	require.Empty(t, out.Findings())
-	require.Contains(t, out.Warnings[0].Remedy, "ZOOBREAK_STRICT=2")
-	run.Strict = warnings.Level2
-	require.Len(t, newStory().at(0).decide(run).Findings(), 1)
+	require.Empty(t, findings(Run{}, defects.GoSlowHandshake))
+	require.Len(t, findings(Run{KnownDefects: true}, defects.GoSlowHandshake), 1)
+	require.Empty(t, findings(Run{KnownDefects: true}, "of no known library"))
 }
 
 func TestTheManualListsEachRow(t *testing.T) {

@@ -11,26 +11,23 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/held"
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 // The evidence that a fault is not what has made a call fail, although the call falls into the time that it excuses.
 
-// againstEvidence rules on a call that the time of a fault excuses. Released tests rely on that excuse, so a doubt is of level 2.
+// againstEvidence rules on a call that the time of a fault excuses.
 func (j *judge) againstEvidence(c failedCall) decision {
 	if c.at >= min(j.attempts.stopped, j.attempts.rivalsStopped) {
 		return harmless
 	}
 	if op := c.refusal; op != nil && !j.mayFollowFromFault(c) {
-		c.level = warnings.Level2
 		c.Detail += fmt.Sprintf("ZooKeeper answered its %s with %s, and no reply that could explain this was lost.\n", op.Name, op.Code)
-		return doubt(c.entry, "a fault, although ZooKeeper has answered the call")
+		return unlikely(c.entry, "a fault, although ZooKeeper has answered the call")
 	}
 	if since, healthy := j.attempts.health.Around(c.end.Guest.Since, c.at); healthy && c.followsAnother(since) {
-		c.level = warnings.Level2
 		c.Detail += fmt.Sprintf("Since %s %s. To allow for a slower recovery, raise the setting settle.\n", since, properties.Healthy)
-		return doubt(c.entry, "a slow recovery from a fault that was over")
+		return unlikely(c.entry, "a slow recovery from a fault that was over")
 	}
 	return harmless
 }

@@ -82,5 +82,5 @@ func TestAFailureOfOnlyTheControlRunIsOfLevel2(t *testing.T) {
 	out := stopsSecond("setData", "/plan").breaks(programs.LeaderElected, 1, "/a")
 	Review(out, Controls{AllRunning: control})
 	require.Len(t, out.Warnings, 1)
-	assert.Equal(t, warnings.Level2, warnings.LevelOf(out.Warnings[0]))
+	assert.Equal(t, warnings.Finding, warnings.ResultOf(out.Warnings[0].Kind))
 }

@@ -1,5 +1,4 @@
-// Package optional marks the rules that a correct system need not keep. Breaking one is a warning, and a finding only in a
-// test that asks for all checks.
+// Package optional marks the checkers that apply without being chosen, and those among them whose rule not every system promises.
 //
 // Owns: that mark, the warning, and the rules that fencing tokens rise and that a release wakes no herd.
 //

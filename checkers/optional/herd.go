@@ -21,7 +21,7 @@ const herdSize = 3
 
 // Herd checks that the release of a user's lock or leadership does not wake many waiters who then wait again.
 func Herd() Checker {
-	return Checker{checkers.New(herdRule.Checker, []checkers.Rule{herdRule}, func(e *checkers.Evidence, r *checkers.Result) {
+	return Checker{OnRequest: true, Checker: checkers.New(herdRule.Checker, []checkers.Rule{herdRule}, func(e *checkers.Evidence, r *checkers.Result) {
 		x := e.Index
 		if len(x.Processes) <= herdSize || len(x.Holds()) == 0 || !hasCrowd(x) {
 			return

@@ -19,7 +19,7 @@ var TokensRule = checkers.Rule{
 // Tokens checks that the fencing tokens of exclusive holders rise.
 // One client may get its token again, as with a reentrant lock or a session that it kept.
 func Tokens() Checker {
-	return Checker{checkers.New(TokensRule.Checker, []checkers.Rule{TokensRule}, func(e *checkers.Evidence, r *checkers.Result) {
+	return Checker{Checker: checkers.New(TokensRule.Checker, []checkers.Rule{TokensRule}, func(e *checkers.Evidence, r *checkers.Result) {
 		var grants []*history.Op
 		permits := held.PermitsOf(e.Log)
 		for i := range e.Ops {

@@ -31,7 +31,7 @@ func TestTokens(t *testing.T) {
 		check := optional.Tokens().Check(&history.Log{Ops: []history.Op{first, c.second}})
 		assert.Equal(t, c.want, check.Verdict, name)
 		for _, f := range check.Findings {
-			assert.Equal(t, f.Signature, optional.Warning(f, 0).Subject, name)
+			assert.Equal(t, f.Signature, optional.Warning(f).Subject, name)
 		}
 	}
 }

@@ -60,7 +60,7 @@ func TestADeclarationThatTurnsOffACheckSaysSo(t *testing.T) {
 		}
 		for _, w := range BrokenAssumptions(log) {
 			subject += w.Subject
-			assert.Equal(t, warnings.Level2, warnings.LevelOf(w))
+			assert.Equal(t, warnings.NoVerdict, warnings.ResultOf(w.Kind))
 		}
 		assert.Equal(t, c.subject, subject, name)
 	}

@@ -36,7 +36,7 @@ func IsAboutZooKeeper(declare string) bool {
 // UncheckedDeclarations warns that a pass says nothing about what a server has declared as a client would.
 func UncheckedDeclarations(server string) history.Warning {
 	return history.Warning{
-		Kind:    warnings.DeclarationsUnchecked,
+		Kind:    warnings.AssumptionBroken,
 		Message: server + " is a server, so its declarations of leadership, views and registrations are not checked",
 		Remedy: "they are checked if it uses the ZooKeeper of the file (zookeeper: 3); otherwise make its role a client, " +
 			"or declare its leadership as a lock (acquired and releasing), which is checked for servers too",

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // WarnOfLostFiles says so if a finding follows a power loss that took files which no real machine would have lost.
@@ -24,7 +25,7 @@ func WarnOfLostFiles(log *history.Log, out *outcome.Outcome) {
 }
 
 func lostFilesWarning(lost history.FilesLost) history.Warning {
-	w := history.Warning{Kind: history.NoDisk, Subject: lost.Role, Remedy: `give the role "disk: true", and keep its data in /simdisk`}
+	w := history.Warning{Kind: warnings.InputSuspect, Subject: lost.Role, Remedy: `give the role "disk: true", and keep its data in /simdisk`}
 	switch {
 	case lost.HasDisk:
 		w.Message = fmt.Sprintf("the role %s syncs files outside its disk, such as %s, so a power loss took them", lost.Role, lost.File)

@@ -107,8 +107,7 @@ func endsSomething(log *history.Log, m loggedMistake) bool {
 		}
 	}
 	for _, c := range log.End.ProvokedCrashes {
-		failsAsOften := c.Level < warnings.Level2 // otherwise a test of level 1 needs the logged error
-		if c.Client == m.line.Client && c.Part != "" && failsAsOften && is(c.Failure.Message) {
+		if c.Client == m.line.Client && c.Part != "" && is(c.Failure.Message) {
 			return true
 		}
 	}

@@ -44,13 +44,16 @@ func (p Pattern) Selects(f outcome.Finding) bool {
 	matches := func(signature string) bool {
 		return outcome.Matches(string(p), f.Rule, signature) || class == f.Class && outcome.Matches(rest, f.Rule, signature)
 	}
-	warned := func(subject string) bool {
-		return outcome.Matches(string(p), string(f.Warning), string(f.Warning)+": "+subject)
-	}
-	if f.Warning != "" && (warned(f.Signature) || warned(strings.TrimPrefix(f.Signature, f.Rule+": "))) {
-		return true // what accepts a warning also accepts the finding that a strict test makes of it
+	if f.Warning != "" && slices.ContainsFunc(warnings.Names(f.Warning), func(kind history.WarningKind) bool { return p.namesAs(kind, f) }) {
+		return true
 	}
 	return matches(f.Signature) || f.Formerly != "" && matches(f.Formerly) || p.selectsAlias(f)
+}
+
+// namesAs reports whether the pattern would accept a finding if that were a warning of a kind.
+func (p Pattern) namesAs(kind history.WarningKind, f outcome.Finding) bool {
+	matches := func(subject string) bool { return outcome.Matches(string(p), string(kind), string(kind)+": "+subject) }
+	return matches(f.Signature) || matches(strings.TrimPrefix(f.Signature, f.Rule+": "))
 }
 
 // selectsAlias is Selects for the other forms of a masked signature.

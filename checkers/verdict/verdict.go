@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Result is what is known of one thing that was tested: a scenario, a saved plan, or a hunt as a whole.
@@ -20,7 +19,7 @@ type Result struct {
 	Hollow    []string // what was to be tested, and was not
 	Missing   uint64   // runs of the hunt that have no result
 	CutShort  bool     // a finding, perhaps of another scenario, ended the hunt early
-	// Warned has the kinds of the warnings that fail a strict test.
+	// Warned has the kinds of the warnings that fail the test.
 	Warned []history.WarningKind
 	// Mismatches counts the replays of deterministic runs that differed.
 	Mismatches int
@@ -121,7 +120,7 @@ func (r Result) decide(object objector) {
 		object(Fail, Violation, rule+" is violated")
 	}
 	for _, kind := range r.Warned {
-		object(Fail, StrictWarning, warnings.WhyItFails(kind))
+		object(Fail, StrictWarning, "the warning "+string(kind)+" fails the test")
 	}
 	if r.Missing > 0 {
 		object(Undecided, Incomplete, fmt.Sprintf("runs without a result: %d", r.Missing))

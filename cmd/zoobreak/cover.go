@@ -142,7 +142,7 @@ func (p *printer) profile(tally *codecov.Tally) {
 	file := filepath.Join(p.dir, reports.ProfileFile)
 	if tally != nil && hunt.MakeOut(p.dir) == nil { // writing the report says why the directory cannot be used
 		if err := ownfiles.Replace(file, tally.Profile()); err != nil {
-			warnNow(p.c.ErrOrStderr(), warnings.NotSaved, "the coverage profile is not saved: %v", err)
+			warnNow(p.c.ErrOrStderr(), warnings.MachineLimit, "the coverage profile is not saved: %v", err)
 		}
 	}
 }

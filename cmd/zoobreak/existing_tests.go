@@ -65,7 +65,7 @@ func (t *frameworkTest) reportFaultFree(f hunt.Found) {
 	}
 	r.printf("  No plan is kept. If the test passes without zoobreak, it may lack a variable, a server or another test in the simulator.\n")
 	if err != nil {
-		r.warn(warnings.NotSaved, "report", "the report could not be saved: %v", err)
+		r.warn(warnings.MachineLimit, "report", "the report could not be saved: %v", err)
 		return
 	}
 	r.Dir = dir

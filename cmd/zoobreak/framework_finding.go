@@ -26,7 +26,7 @@ func (t *frameworkTest) report(f hunt.Found, plan, out string) {
 	dir, err := t.save(f, plan, out)
 	line, tooLong := f.Repro("").Line()
 	if err != nil {
-		r.warn(warnings.NotSaved, "report", "the report could not be saved: %v", err)
+		r.warn(warnings.MachineLimit, "report", "the report could not be saved: %v", err)
 		dir = ""
 	}
 	shown := t.oneScreen(f, cmp.Or(plan, dir, line), dir)

@@ -72,7 +72,7 @@ type testResult struct {
 
 type typedWarning struct {
 	reports.Warning
-	Group warnings.Group `json:"group"`
+	Group warnings.Result `json:"group"`
 }
 
 // Error lets a result return through the functions that wrap a command, to printResult.
@@ -94,7 +94,7 @@ func (r *testResult) warn(kind history.WarningKind, subject, format string, args
 func (r *testResult) showWarnings(t *regression.Test) {
 	for _, w := range t.Shown(r.pending...) {
 		r.Warnings = append(r.Warnings, strings.Join(regression.WarningLines(w, t.Verbose), "\n"))
-		r.Typed = append(r.Typed, typedWarning{w, warnings.GroupOf(w.Kind)})
+		r.Typed = append(r.Typed, typedWarning{w, w.Result()})
 		if why := t.FailsOn(w); why != "" && r.whyNoPass == "" {
 			r.whyNoPass = why + ": " + w.Message
 		}

@@ -20,7 +20,7 @@ func (t *frameworkTest) showSeeds(x *regression.Result) error {
 	t.readMarkers(x.Seeds.Summary)
 	for _, f := range x.Findings {
 		if f.Err != nil {
-			r.warn(warnings.NotSaved, "plan", "keeping the plan: %v", f.Err)
+			r.warn(warnings.MachineLimit, "plan", "keeping the plan: %v", f.Err)
 		}
 		t.report(f.Found, f.File, t.out)
 	}
@@ -54,7 +54,7 @@ func (t *frameworkTest) pass(x *regression.Result) {
 		s.Scope = s.Scope.InFramework(t.scenario.programRole())
 	}
 	if x.FaultsOff {
-		r.warn(warnings.FaultsOff, "", "no fault was injected and no saved plan was run, as asked")
+		r.warn(warnings.PartlyTested, "", "no fault was injected and no saved plan was run, as asked")
 	}
 	r.showWarnings(x.Test)
 	p := x.Pass()
@@ -67,7 +67,7 @@ func (t *frameworkTest) pass(x *regression.Result) {
 		return
 	}
 	if err := reportdir.Hunt(t.out, x.Overview(p.Headline+"\n"+r.report.String())); err != nil {
-		r.warn(warnings.NotSaved, "report", "writing the report of the hunt: %v", err)
+		r.warn(warnings.MachineLimit, "report", "writing the report of the hunt: %v", err)
 		return
 	}
 	r.printf("Report: %s\n", t.test.shownPath(filepath.Join(t.out, reports.CampaignPage)))

@@ -260,7 +260,7 @@ func (h *plainHunt) start(t *regression.Test, cfg *hunt.Config) (err error) {
 	ctx, stop := untilInterrupt(cfg.Pool)
 	h.ctx, h.stop = ctx, func() { stop(); cfg.Pool.Close() }
 	if err := checkOut(f.out); err != nil { // a hunt that passes needs no files
-		warnNow(c.ErrOrStderr(), warnings.NotSaved, "%v; no finding can be saved", err)
+		warnNow(c.ErrOrStderr(), warnings.MachineLimit, "%v; no finding can be saved", err)
 	}
 	f.noteVariables(c)
 	if cfg.Journal, err = openJournal(c.ErrOrStderr(), *cfg, h.test, f); err != nil {

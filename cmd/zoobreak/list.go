@@ -28,7 +28,7 @@ type item struct {
 	Exact   *bool  `json:"exact,omitempty"` // scenarios
 	Naive   *bool  `json:"naive,omitempty"` // recipes
 
-	Group warnings.Group `json:"group,omitempty"` // warnings
+	Group warnings.Result `json:"group,omitempty"` // warnings
 
 	// FoldedInto names the general scenario that replaces this one. Only the JSON list has such scenarios, since scripts may expect them.
 	FoldedInto string `json:"folded_into,omitempty"`
@@ -199,7 +199,7 @@ func listRules() (items []item) {
 
 func listWarnings() (items []item) {
 	for _, row := range warnings.Rows() {
-		items = append(items, item{Name: string(row.Kind), Summary: row.Group.Phrase() + ": " + row.Meaning, Group: row.Group})
+		items = append(items, item{Name: string(row.Kind), Summary: row.Result.Phrase() + ": " + row.Meaning, Group: row.Result})
 	}
 	return items
 }

@@ -21,8 +21,8 @@ func warnNow(w io.Writer, kind history.WarningKind, format string, args ...any) 
 func refuseIfStrict(w history.Warning, chosen []*scenarios.Scenario) error {
 	accepts := func(pattern string) bool { return warnings.Accepts(pattern, w) }
 	for _, s := range chosen {
-		if x := settingsOf(s); warnings.FailsOutsideRuns(w, x.Strict) && !slices.ContainsFunc(x.Accept, accepts) {
-			return usage("%s: %s", s.Name, warnings.WhyItFails(w.Kind))
+		if x := settingsOf(s); x.StrictWaits && !slices.ContainsFunc(x.Accept, accepts) {
+			return usage("%s: %s", s.Name, w.Kind)
 		}
 	}
 	return nil

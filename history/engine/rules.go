@@ -125,6 +125,8 @@ type Rules struct {
 	// SilenceUnawaited records the start of an attempt only after a failure. A run waits neither for a call that stays open, nor
 	// for calls that have ceased, nor for a hold that starves its waiters.
 	SilenceUnawaited bool
+	// WaitsOnlyIfStrict makes those waits only in a test with strict=2.
+	WaitsOnlyIfStrict bool
 
 	// The ready workloads.
 	CloseErrorsIgnored   bool // a storage engine whose Close has failed is opened again in the same process

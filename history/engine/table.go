@@ -111,7 +111,8 @@ func For(engine int) Rules {
 		LeaksUnawaited:       until(5),
 		RecoveryIsEstimated:  until(7),
 
-		SilenceUnawaited: until(12),
+		SilenceUnawaited:  until(12),
+		WaitsOnlyIfStrict: until(13),
 
 		LaxCallsAndCompose:  until(8),
 		DoubtedStatusesFail: until(9),

@@ -126,7 +126,7 @@ type Finding struct {
 	Known *KnownBug `json:"known,omitempty"`
 	// Defect names the known defect of a client library that explains the finding, such as kazoo/double-create.
 	Defect string `json:"defect,omitempty"`
-	// Warning is set if this is a finding only because the test is strict. Otherwise it would be a warning of this kind.
+	// Warning is the kind of warning whose name also accepts this finding, if there is one.
 	Warning history.WarningKind `json:"warning,omitempty"`
 	// Transactions are those that an anomaly of isolation is about. The sentences call them T1, T2 and so on.
 	Transactions []Transaction `json:"transactions,omitempty"`
@@ -274,7 +274,7 @@ type Outcome struct {
 	NothingReadBack bool                `json:"nothing_read_back,omitempty"`
 	// FailedLoad is that of history.End, unless the run has failed or is undecided.
 	FailedLoad *history.SetupError `json:"failed_load,omitempty"`
-	// Warnings are about the test. They have no part in the verdict.
+	// Warnings have no part in the verdict of the run. Some leave its test without a verdict.
 	Warnings []history.Warning `json:"warnings,omitempty"`
 
 	// Plan is what was run, and History what was seen; both only when asked for.

@@ -31,12 +31,7 @@ type ProvokedCrash struct {
 	Main bool `json:"main,omitempty"`
 	// Part is set for an exception that has ended neither a process nor one of its background threads. After may then be empty.
 	Part ProgramPart `json:"part,omitempty"`
-	// Level is that of the warning about it, as in history.Warning.
-	Level StrictLevel `json:"level,omitempty"`
 }
-
-// StrictLevel is a value of the setting strict. Package history/warnings has its constants.
-type StrictLevel int
 
 // ProgramPart is the part of a program that an exception has ended, although no exit code shows that.
 type ProgramPart string

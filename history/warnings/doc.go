@@ -1,21 +1,19 @@
-// Package warnings is the table of warnings: what each kind means, what to do about it, and which tests fail on it.
+// Package warnings is the table of warnings: what each kind means, what to do about it, and what it does to a verdict.
 //
-// The setting strict has levels, and a released level never gains a case. [Level1] fails on the doubts of release 7be64f90.
-// Whatever that release did not report, and a correct program might also do, is of [Level2]:
+// A kind has one of three results:
 //
-//   - A new kind gets a constant in kinds.go, and a row with Level2 in table.go.
-//   - A new case of an old kind sets Level: warnings.Level2 in its history.Warning. For a crash or an exception, set that field
-//     of its recorded.ProvokedCrash or its unhandled.Exception, and the judge gives it to the warning.
-//   - A mode that cannot work on a runtime gives [ModeLost], of the kind [ToolchainLimit]. Add it to the warnings of the run, or
-//     to those of the test. The libraries of frameworks pass "--warn toolchain-limit=TEXT".
+//   - [Finding]: there is evidence that the program did wrong.
+//   - [NoVerdict]: the test did not look at what it declared or asked for.
+//   - [Note]: the test passes. If it is strict, it fails on the notes about the program.
 //
-// "checks: all" is frozen too. A new optional checker gives warnings of Level2 (checkers/optional).
+// A new kind gets a constant in kinds.go, and a row in table.go. Prefer a new subject of an old kind. A mode that a test has asked
+// for, and that cannot work on a runtime, gives [ModeLost]. The libraries of frameworks pass "--warn toolchain-limit=TEXT".
 //
-// Owns: the kinds, their rows, groups and levels, and the name under which a warning is accepted.
+// Owns: the kinds, their rows and results, and the names under which a warning is accepted.
 //
 // Does not own: noticing a warning, counting it (hunt), or printing it (hunt/regression).
 //
-// May import: history, history/outcome, history/recorded.
+// May import: history, history/outcome.
 //
 // Start reading at: Row, then table.go.
 package warnings

@@ -24,9 +24,34 @@ func TestEachKindHasOneCompleteRow(t *testing.T) {
 	}
 }
 
-func TestAnUnknownKindIsShownAndFailsNothing(t *testing.T) {
-	assert.Equal(t, warnings.MayBeBug, warnings.GroupOf(history.DriverDied))
-	assert.Equal(t, warnings.Weakens, warnings.GroupOf("of-a-later-release"))
+func TestWhatFailsATest(t *testing.T) {
+	for kind, want := range map[history.WarningKind]struct {
+		result   warnings.Result
+		ifStrict bool
+	}{
+		warnings.RetryStorm:       {warnings.Finding, true},
+		warnings.PropertyUntested: {warnings.NoVerdict, false},
+		warnings.GaveUp:           {warnings.Note, true},
+		warnings.SettingIgnored:   {warnings.Note, false},
+		"action-failed":           {warnings.NoVerdict, false},
+		"of-a-user":               {warnings.Note, false},
+	} {
+		w := history.Warning{Kind: kind}
+		assert.Equal(t, want.result, warnings.ResultOf(kind), kind)
+		assert.Equal(t, want.result == warnings.Finding, warnings.Fails(w, false), kind)
+		assert.Equal(t, want.ifStrict, warnings.Fails(w, true), kind)
+	}
+	assert.LessOrEqual(t, len(warnings.Rows()), 45, "merge kinds before you add one")
+}
+
+func TestAFormerKindStillAccepts(t *testing.T) {
+	w := history.Warning{Kind: warnings.CommandAlwaysFails, Subject: "rotate"}
+	for pattern, want := range map[string]bool{
+		"action-failed": true, "action-failed: rotate": true, "action-failed: backup": false, "no-disk": false,
+	} {
+		assert.Equal(t, want, warnings.Accepts(pattern, w), pattern)
+	}
+	assert.True(t, warnings.Accepts("command-always-fails", history.Warning{Kind: "action-failed"}), "in a stored result")
 }
 
 func TestPatternsThatAcceptAWarning(t *testing.T) {

@@ -3,7 +3,7 @@ package explain
 import (
 	"github.com/zoobreak/zoobreak/checkers/collections"
 	"github.com/zoobreak/zoobreak/checkers/habits"
-	"github.com/zoobreak/zoobreak/checkers/jepsenmodels"
+	models "github.com/zoobreak/zoobreak/checkers/jepsenmodels"
 	"github.com/zoobreak/zoobreak/checkers/optional"
 	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/checkers/transactions"
@@ -50,7 +50,10 @@ func (b *Book) addOfModels() {
 	}
 	for _, r := range append(collections.OptionalRules(), optional.TokensRule) {
 		e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote}
-		e.Text = []string{`It is optional: breaking it gives a warning, and a finding only with "checks: all" or zootest.AllChecks.`}
+		e.Text = []string{"If the system does not promise it, accept it by its name."}
+		if r.ID == collections.SetReadsLast().Name() {
+			e.Text = []string{`It is optional: breaking it gives a note, and a finding only with "checks: all" or zootest.AllChecks.`}
+		}
 		e.detail(right, correct.Answer(r.ID))
 		e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that names it"}}
 		b.add(e)

@@ -8,21 +8,19 @@ import (
 
 const warning = "warning"
 
-var effectOfGroup = map[warnings.Group]string{
-	warnings.MayBeBug: "It may be a bug.",
-	warnings.Weakens:  "It weakens the test.",
-	warnings.Note:     "It is only a note, which shows in verbose output and in the hunt's report.",
-}
-
-var effectOfLevel = map[warnings.Level]string{
-	warnings.Level1: " It fails a strict test, unless it is accepted.",
-	warnings.Level2: " It fails a test with strict=2, unless it is accepted.",
+var effects = map[warnings.Result]string{
+	warnings.Finding:   "It is a finding: it fails the test, unless it is accepted.",
+	warnings.NoVerdict: "It leaves the test without a verdict, unless it is accepted.",
+	warnings.Note:      "It is a note: the test passes.",
 }
 
 func (b *Book) addWarnings() {
 	for _, row := range warnings.Rows() {
 		e := &Entry{Kind: warning, Name: string(row.Kind), Summary: row.Meaning, Steps: []string{}}
-		e.Text = []string{effectOfGroup[row.Group] + effectOfLevel[row.FailsAt]}
+		e.Text = []string{effects[row.Result]}
+		if row.OfProgram && row.Result != warnings.Finding {
+			e.Text[0] += " A strict test makes a finding of it."
+		}
 		e.detail("Remedy", row.Remedy)
 		e.detail("To accept", fmt.Sprintf("Accept %q as you would a rule. Verbose output has a narrower pattern for each warning.", row.Kind))
 		e.Commands = []Command{{"zoobreak list warnings", "lists all kinds"}}

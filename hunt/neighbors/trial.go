@@ -15,7 +15,7 @@ const (
 	Untested     Result = iota // it could not run, was vacuous or undecided, or missed the rule's precondition
 	Passed                     // it could have shown the failure, and did not
 	Failed                     // it shows the failure
-	OtherFinding               // it fails in another way, which gives a warning
+	OtherFinding               // it fails in another way, and only its own failure counts
 )
 
 // Trial is one run of a neighbor.

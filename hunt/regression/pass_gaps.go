@@ -33,9 +33,6 @@ func (r *Result) gaps() (lines []string) {
 	if slices.ContainsFunc(s.Config.Scenarios, func(x *scenarios.Scenario) bool { return scenarios.LacksThorough(x) }) {
 		lines = append(lines, "Not tested: what production can do over minutes; "+r.Advice.Thorough+".")
 	}
-	if slices.ContainsFunc(s.Config.Scenarios, func(x *scenarios.Scenario) bool { return scenarios.LacksHabits(x) }) {
-		lines = append(lines, "Not tested: whether your program takes up all its work again after the faults; set ZOOBREAK_STRICT=2.")
-	}
 	if fired, all, _ := caveats.Count(s.Aimed); 0 < fired && fired < all {
 		lines = append(lines, fmt.Sprintf("Not tested: %d of %d aimed faults; more seeds may reach them.", all-fired, all))
 	}

@@ -123,7 +123,7 @@ func TestAWarningOfTheHuntFailsOnlyAStrictTest(t *testing.T) {
 	assert.True(t, fails("finding-unrepeated", []string{"s"}))
 	assert.False(t, fails("finding-unrepeated", nil))
 	assert.False(t, fails("finding-unrepeated", []string{"s"}, "finding-unrepeated"))
-	assert.False(t, fails(history.NoDisk, []string{"s"}))
+	assert.False(t, fails(warnings.InputSuspect, []string{"s"}))
 }
 
 func TestAPassNamesItsLargestGap(t *testing.T) {

@@ -63,7 +63,7 @@ func (t *Test) Examine(ctx context.Context, file string, r *hunt.Repro, when nei
 	p.Found.Reproduced, p.Found.Of, p.Found.Variants = 1, 1, 1
 	t.weighFindings(&p)
 	for _, w := range c.Exact.Warnings { // these stand for findings, so a plan that passes must not be silent about them
-		if warnings.GroupOf(w.Kind) == warnings.MayBeBug || warnings.IsDoubt(w) {
+		if warnings.IsOfProgram(w) || w.Kind == warnings.ToolchainLimit {
 			p.Warnings = append(p.Warnings, inSavedPlan(w))
 		}
 	}

@@ -22,34 +22,33 @@ func inSavedPlan(w history.Warning) reports.Warning {
 	return reports.Warning{Warning: w}
 }
 
-// Shown returns the warnings to print, with those that may be bugs first. It leaves out what is accepted, and notes unless
-// the test is verbose.
+// Shown returns the warnings to print, with the notes last. It leaves out what is accepted.
 func (t *Test) Shown(all ...reports.Warning) []reports.Warning {
-	byGroup := map[warnings.Group][]reports.Warning{}
+	byResult := map[warnings.Result][]reports.Warning{}
 	for _, w := range all {
 		accepting := slices.DeleteFunc(t.Patterns(), func(p string) bool { return !warnings.Accepts(p, w.Warning) })
 		t.silencing = append(t.silencing, accepting...)
-		if group := warnings.GroupOf(w.Kind); len(accepting) == 0 && (group != warnings.Note || t.Verbose) {
-			byGroup[group] = append(byGroup[group], w)
+		if len(accepting) == 0 && (!w.Verbose || t.Verbose) {
+			byResult[w.Result()] = append(byResult[w.Result()], w)
 		}
 	}
-	return slices.Concat(byGroup[warnings.MayBeBug], byGroup[warnings.Weakens], byGroup[warnings.Note])
+	return slices.Concat(byResult[warnings.Finding], byResult[warnings.NoVerdict], byResult[warnings.Note])
 }
 
 // ExpiryWarnings has one for each acceptance that has expired.
 func (t *Test) ExpiryWarnings() (notes []reports.Warning) {
 	for _, a := range t.Expired {
-		notes = append(notes, Warning(warnings.AcceptanceExpired, a.Rule, "%s: the acceptance of %s has expired, on %s", hunt.Acceptances, a.Rule, a.Until))
+		notes = append(notes, Warning(warnings.AcceptanceUnused, a.Rule, "%s: the acceptance of %s has expired, on %s", hunt.Acceptances, a.Rule, a.Until))
 	}
 	return notes
 }
 
 // FailsOn says why a warning that is shown fails the test, or returns "". Those of runs are part of the seeds' verdict.
 func (t *Test) FailsOn(w reports.Warning) string {
-	if !warnings.FailsOutsideRuns(w.Warning, t.Settings.Strict) {
+	if w.Scenario != "" || !warnings.Fails(w.Warning, t.Settings.Strict) {
 		return ""
 	}
-	return warnings.WhyItFails(w.Kind)
+	return "the warning " + string(w.Kind) + " fails the test"
 }
 
 // WarningLines returns a warning as every front end prints it, after the word "warning".

@@ -10,8 +10,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 func entry(source Source, text string) Entry {
@@ -78,7 +76,7 @@ func TestAVariableThatContradictsOneTestIsLeftOut(t *testing.T) {
 	}
 	strict := Request{}.With(Everything, entry(Variable, "strict=1"))
 	require.NoError(t, strict.With(0, entry(Variable, "duration=1s")).Fit(build))
-	require.Equal(t, warnings.Level1, x.Strict)
+	require.True(t, x.Strict)
 	require.Contains(t, x.Warnings[0].Message, "too short")
 	require.EqualError(t, strict.With(0, entry(Flag, "duration=1s")).Fit(build), "too short")
 	require.ErrorContains(t, strict.With(0, entry(Option, "duration=1")).Fit(build), "with a unit")
@@ -89,8 +87,8 @@ func TestAPassCountsOnlyUnderSettingsThatAskAsMuch(t *testing.T) {
 		then, now Settings
 		want      string
 	}{
-		{Settings{Strict: warnings.Level1}, Settings{}, "strict was true, and is not set now"},
-		{Settings{}, Settings{Strict: warnings.Level1, Workers: 2, With: []string{Kills}}, ""},
+		{Settings{Strict: true}, Settings{}, "strict was true, and is not set now"},
+		{Settings{}, Settings{Strict: true, Workers: 2, With: []string{Kills}}, ""},
 		{Settings{With: []string{Kills, DiskDamage}}, Settings{}, "with was disk-damage, and is not set now"},
 		{Settings{}, Settings{With: []string{DiskDamage}}, ""},
 		{Settings{Duration: 10 * time.Second}, Settings{}, ""},
@@ -103,25 +101,25 @@ func TestAPassCountsOnlyUnderSettingsThatAskAsMuch(t *testing.T) {
 	assert.NotEmpty(t, Difference(map[string]string{"strict": "?"}, nil))
 }
 
-func TestLevelsOfStrict(t *testing.T) {
+func TestValuesOfStrict(t *testing.T) {
 	for text, want := range map[string]struct {
-		level        warnings.Level
+		on           bool
 		stored, flag string
 	}{
-		"": {warnings.Level1, "true", "--strict"}, "1": {warnings.Level1, "true", "--strict"}, "True": {warnings.Level1, "true", "--strict"},
-		"2": {warnings.Level2, "2", "--strict=2"}, "0": {},
+		"": {true, "true", "--strict"}, "1": {true, "true", "--strict"}, "True": {true, "true", "--strict"},
+		"2": {true, "2", "--strict=2"}, "0": {},
 	} {
 		x := resolve(t, Everything, Entry{Name: "strict", Value: text, Source: Flag})
-		assert.Equal(t, want.level, x.Strict, text)
+		assert.Equal(t, want.on, x.Strict, text)
 		assert.Equal(t, want.stored, x.Stored()["strict"], text)
 		assert.Equal(t, want.flag, strings.Join(x.Flags(), " "), text)
 	}
 	_, err := Request{Entries: []Entry{{"strict", "3", Flag, "--strict"}}}.Resolve(Settings{})
 	assert.EqualError(t, err, `--strict is "3"; it must be 0, 1 or 2, or true or false`)
 
-	first, second := Settings{Strict: warnings.Level1}.Stored(), Settings{Strict: warnings.Level2}.Stored()
+	first, second := Settings{Strict: true}.Stored(), Settings{Strict: true, StrictWaits: true}.Stored()
 	assert.Empty(t, Difference(first, second))
-	assert.Equal(t, "strict was 2, and is true now", Difference(second, first))
+	assert.Empty(t, Difference(second, first))
 }
 
 func TestNoVariableMakesTheCommandMissAnExpectedFinding(t *testing.T) {

@@ -6,8 +6,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Row describes one setting.
@@ -86,10 +84,10 @@ func within[T int | time.Duration](x, least, most T) T { return max(least, min(x
 // IsSwitch reports whether the name alone turns the setting on.
 func (r Row) IsSwitch() bool { return r.Form() == "" }
 
-// Levels returns the numbers that a switch takes, if it has several. The first means the same as true.
+// Levels returns the numbers that a switch takes, if it has several. Each turns it on.
 func (r Row) Levels() []int {
 	if _, has := r.field(new(Settings)).(strictness); has {
-		return []int{int(warnings.Level1), int(warnings.Level2)}
+		return []int{1, 2}
 	}
 	return nil
 }

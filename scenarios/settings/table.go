@@ -4,7 +4,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -22,7 +21,9 @@ type Settings struct {
 	LongestOutage time.Duration
 	NoFaults      bool
 
-	Strict                  warnings.Level
+	Strict bool
+	// StrictWaits is set by strict=2, without which a plan of engine 13 does not wait for calls and holds that have stopped.
+	StrictWaits             bool
 	AllChecks, KnownDefects bool
 	TimeLimit               time.Duration
 	Accept                  []string
@@ -123,17 +124,17 @@ var Rows = []Row{
 		field:   func(s *Settings) value { return toggle{&s.NoFaults} },
 	},
 	{
-		Name: "strict", Help: "fail on each warning that may be a bug; 2 adds newer ones, and modes that cannot work", sample: "2",
+		Name: "strict", Help: "also fail on the notes about the program, such as gave-up", sample: "2",
 		Affects: Verdict, MoreIsHarsher: true,
-		field: func(s *Settings) value { return strictness{&s.Strict} },
+		field: func(s *Settings) value { return strictness{toggle{&s.Strict}, &s.StrictWaits} },
 	},
 	{
-		Name: "checks", Help: "with all, the optional rules give findings instead of warnings",
+		Name: "checks", Help: "with all, also fail on the rules that not every system promises, such as HERD",
 		Affects: Verdict, MoreIsHarsher: true, Needs: OwnTest,
 		field: func(s *Settings) value { return choice{toggle{&s.AllChecks}, "all", "default"} },
 	},
 	{
-		Name: "fail-on-known-defects", Help: "fail on the defects of client libraries that are otherwise only counted",
+		Name: "fail-on-known-defects", Help: "also fail on the defects of client libraries that only delay",
 		Affects: Verdict, MoreIsHarsher: true, Needs: OwnTest,
 		field: func(s *Settings) value { return toggle{&s.KnownDefects} },
 	},

@@ -9,7 +9,6 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -101,32 +100,28 @@ func (v choice) String() string {
 	return ""
 }
 
-// strictness is a switch with a further level. Level 1 prints as "true", as stored findings have it.
-type strictness struct{ to *warnings.Level }
-
-func (strictness) form() string  { return "" }
-func (v strictness) size() int64 { return int64(*v.to) }
+// strictness is a switch that also takes 2. That judges as true does, and makes a plan of engine 13 wait as when it was saved.
+type strictness struct {
+	toggle
+	waits *bool
+}
 
 func (v strictness) set(text string) error {
-	var on bool
-	switch {
-	case text == "2":
-		*v.to = warnings.Level2
-	case toggle{&on}.set(text) != nil:
+	*v.waits = text == "2"
+	if *v.waits {
+		text = "true"
+	}
+	if v.toggle.set(text) != nil {
 		return mustBe("0, 1 or 2, or true or false" + suggestion(text, switchWords))
-	case on:
-		*v.to = warnings.Level1
-	default:
-		*v.to = warnings.Lax
 	}
 	return nil
 }
 
 func (v strictness) String() string {
-	if *v.to == warnings.Level1 {
-		return "true"
+	if *v.waits {
+		return "2"
 	}
-	return unlessZero(*v.to)
+	return v.toggle.String()
 }
 
 // span is a time. If most is 0, it has no upper limit.

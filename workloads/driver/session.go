@@ -212,7 +212,7 @@ func (s *session) isExtra(c workload.Call) bool {
 func (s *session) warnIfLeftOut(c workload.Call, why error) {
 	if c.AtReplica() {
 		s.Warn(history.Warning{
-			Kind: warnings.ReplicaUnreadable, Subject: c.Replica.Host,
+			Kind: warnings.CallsMisfit, Subject: c.Replica.Host,
 			Message: fmt.Sprintf("%s was left out of a comparison of replicas, because its answer cannot be read: %.300s", c.Replica.Host, why),
 			Remedy:  "if that is how the server refuses a read, make the call report an error",
 		})

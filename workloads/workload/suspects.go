@@ -39,7 +39,7 @@ func failedButRead(reads []*history.Op, writes map[string]*history.Op) *history.
 		for _, value := range valuesOf(read) {
 			if write := writes[value]; write != nil && write.Status == history.Fail {
 				return &history.Warning{
-					Kind: warnings.CallsSuspect, Subject: "failed write",
+					Kind: warnings.InputSuspect, Subject: "failed write",
 					Message: fmt.Sprintf("%s was reported at %s to have failed without effect (%.200s), but its value is read at %s",
 						Describe(write), write.ReturnAt, cmp.Or(write.Error, "no reason given"), read.ReturnAt),
 					Remedy: "report a failure only if the server has refused the call; after a timeout or a lost connection the outcome is unknown",
@@ -54,7 +54,7 @@ func readAtOtherKey(reads []*history.Op, writes map[string]*history.Op) *history
 	for _, read := range reads {
 		if write := writes[read.Text]; read.Kind == edn.RegisterRead && write != nil && write.Name != read.Name {
 			return &history.Warning{
-				Kind: warnings.CallsSuspect, Subject: "other key",
+				Kind: warnings.InputSuspect, Subject: "other key",
 				Message: fmt.Sprintf("a read of %s returns %s, which was written only to %s", read.Name, read.Text, write.Name),
 				Remedy:  "use the given key in each call, and after a timeout open a new connection, so that a late reply is not taken for the next",
 			}
@@ -86,7 +86,7 @@ func shiftedOffsets(reads []*history.Op, writes map[string]*history.Op) *history
 		return nil
 	}
 	return &history.Warning{
-		Kind: warnings.CallsSuspect, Subject: "shifted offsets",
+		Kind: warnings.InputSuspect, Subject: "shifted offsets",
 		Message: fmt.Sprintf("every offset that append returns differs by %+d from the one that read returns", shift),
 		Remedy:  "make both calls count from the same number; append must return the entry's offset, not the log's new length",
 	}
@@ -114,7 +114,7 @@ func (w Workload) LimitedRead(log *history.Log) []history.Warning {
 		return nil
 	}
 	return []history.Warning{{
-		Kind: warnings.CallsSuspect, Subject: "limited read",
+		Kind: warnings.InputSuspect, Subject: "limited read",
 		Message: fmt.Sprintf("the final read returns exactly %d values, and lacks one that no fault followed, so it may return only one page", count),
 		Remedy:  "make read return everything: remove its limit, or follow its cursor to the end",
 	}}
@@ -151,7 +151,7 @@ func UnmatchedSwaps(ops []history.Op, output func(value string) []string, builtI
 		remedy = "name that field under matched"
 	}
 	return []history.Warning{{
-		Kind: warnings.CallsSuspect, Subject: "unmatched cas",
+		Kind: warnings.InputSuspect, Subject: "unmatched cas",
 		Message: DescribeOutput(denied[0], printed(denied[0]), builtIn) + ", and its value is never read",
 		Remedy:  "if that means that the old value did not match, " + remedy,
 	}}

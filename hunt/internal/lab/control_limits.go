@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 )
 
@@ -61,6 +62,6 @@ func (r *Runner) TryToLoseData(t trial.Trial) ([]history.Warning, error) {
 		return nil, err
 	}
 	return slices.DeleteFunc(out.Warnings, func(w history.Warning) bool {
-		return w.Kind != history.CannotShowLoss && w.Kind != history.LossUnproven
+		return w.Kind != history.CannotShowLoss && w.Kind != warnings.PartlyTested
 	}), nil
 }

@@ -24,7 +24,7 @@ func complainsOfDate(line string) bool {
 
 func (d *Deployment) dateTooEarly() history.Warning {
 	return history.Warning{
-		Kind:    warnings.DateTooEarly,
+		Kind:    warnings.InputSuspect,
 		Message: "a program finds a certificate not yet valid: the simulated clocks start on " + d.plan.Date.Format(time.DateOnly),
 		Remedy:  "give the setting date a day after the one on which the certificate was made",
 	}

@@ -181,7 +181,7 @@ func (a Archives) warnings() (all []history.Warning) {
 	for _, role := range slices.Concat(slices.Sorted(maps.Keys(a.ofHosts)), slices.Sorted(maps.Keys(a.ofModules))) {
 		for _, reason := range a.of(role).Failures() {
 			all = append(all, history.Warning{
-				Kind: warnings.NoClassArchive, Subject: role,
+				Kind: warnings.MachineLimit, Verbose: true, Subject: role,
 				Message: "a JVM of the role " + role + " has no class-data archive, so each start costs about twice as much: " + reason,
 				Remedy:  "check the jars of its class path, or pass -Xshare:auto to do without an archive",
 			})

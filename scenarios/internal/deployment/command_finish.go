@@ -40,7 +40,7 @@ func (d *Deployment) AwaitFinish() (err error) {
 
 func (d *Deployment) nameTimeLimit(g *trap.Guest) {
 	d.world.Warn(history.Warning{
-		Kind: warnings.TimeLimit, Subject: d.roleOf(g),
+		Kind: warnings.InputSuspect, Subject: d.roleOf(g),
 		Message: fmt.Sprintf("%s has reached its time limit of %v", d.roleOf(g), d.timeLimit()),
 		Remedy:  "if it is only slow, raise the setting time-limit",
 	})

@@ -37,7 +37,7 @@ func (d *Deployment) warnOfIgnoredFailures(script *deploy.Script, g *trap.Guest)
 			continue
 		}
 		d.world.Warn(history.Warning{
-			Kind: history.FailureIgnored, Subject: script.Name + ": " + command.Source,
+			Kind: warnings.InputSuspect, Subject: script.Name + ": " + command.Source,
 			Message: fmt.Sprintf("in %s, `%s` %s, but the script goes on and succeeds", script.Name, command.Source, how),
 			Remedy:  `begin the script with "set -e"; if that command may fail, write "|| true" after it`,
 		})
@@ -48,7 +48,7 @@ func (d *Deployment) warnOfIgnoredFailures(script *deploy.Script, g *trap.Guest)
 func (d *Deployment) warnOfBuild(g *trap.Guest) {
 	if tool := g.BuildTool(); tool != "" {
 		d.world.Warn(history.Warning{
-			Kind: warnings.BuildInRun, Subject: tool,
+			Kind: warnings.TestDiffers, Subject: tool,
 			Message: tool + " sees no edits in a plan of engine 8, in which all your files have the same time, so the run may test an old build",
 			Remedy:  "build before you replay this plan, or hunt again",
 		})

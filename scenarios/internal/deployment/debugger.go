@@ -16,7 +16,7 @@ func (d *Deployment) warnOfDebugger(p *program.Program) {
 	}
 	if slices.ContainsFunc(slices.Concat(p.Args, p.Env), loadsAgent) {
 		d.world.Warn(history.Warning{
-			Kind:    warnings.NoJavaDebugger,
+			Kind:    warnings.MachineLimit,
 			Message: "no debugger can attach to a JVM with -agentlib:jdwp, because its port is on the simulated network; with suspend=y it never starts",
 			Remedy: "remove the option, and see the stacks of all threads at any time with zoobreak replay DIR --at TIME, " +
 				"or attach to a client of ZooKeeper with replay --real --debug",

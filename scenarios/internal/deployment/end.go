@@ -55,7 +55,7 @@ func (d *Deployment) missingPoints() []history.Warning {
 		if r, found := g.PointsProblem(); found {
 			const lost = "on %s, threads of the role %s could not be delayed at all monitors, fields and calls, because %s"
 			return []history.Warning{{
-				Kind: warnings.NoThreadPoints, Subject: d.roles[i], Message: fmt.Sprintf(lost, r.Name, d.roles[i], r.Reason),
+				Kind: warnings.ToolchainLimit, Subject: d.roles[i], Message: fmt.Sprintf(lost, r.Name, d.roles[i], r.Reason),
 				Remedy: "use a HotSpot JVM of Java 8 to 25, without a limit on its virtual memory",
 			}}
 		}

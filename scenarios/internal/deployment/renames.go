@@ -14,7 +14,7 @@ func (d *Deployment) unsyncedRenames() (all []history.Warning) {
 	for i, g := range d.guests {
 		if file := g.UnsyncedRename(); file != "" && d.isUsersRole(d.roles[i]) {
 			all = append(all, history.Warning{
-				Kind: warnings.UnsyncedRename, Subject: d.roles[i],
+				Kind: warnings.PartlyTested, Subject: d.roles[i],
 				Message: fmt.Sprintf("%s renamed a file to %q and never synced its directory; the run assumed ext4, which keeps renames in order", d.roles[i], file),
 				Remedy:  "to test with only what POSIX promises, give the role disk: strict",
 			})

@@ -29,7 +29,7 @@ func (d *Deployment) unsharedFiles() []history.Warning {
 		own := slices.DeleteFunc(g.WrittenFiles(), func(file string) bool { return !looksShared(file) })
 		if i := slices.IndexFunc(own, func(file string) bool { _, found := slices.BinarySearch(seen, file); return found }); i >= 0 {
 			return []history.Warning{{
-				Kind:    warnings.FileUnshared,
+				Kind:    warnings.InputSuspect,
 				Message: fmt.Sprintf("several clients wrote their own copies of %q: each has its own host, so none saw what another wrote", own[i]),
 				Remedy:  "keep shared data in ZooKeeper, or in a server or a volume of a scenario file; keep a private file in /simdisk or /tmp",
 			}}

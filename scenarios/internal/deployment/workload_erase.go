@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/opname"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim"
@@ -37,7 +38,7 @@ func (d *Deployment) EraseData(inGo func() error) {
 	}
 	if failure := d.finalReadFailure(errors.Join(d.failure, err)); failure != "" {
 		d.world.Warn(history.Warning{
-			Kind:    history.LossUnproven,
+			Kind:    warnings.PartlyTested,
 			Message: "it was not established that this test can show a lost write: with emptied disks the system did not come back: " + failure,
 			Remedy:  "make init and setup work on empty disks, or check the test with a configuration that is known to lose writes",
 		})

@@ -114,7 +114,7 @@ func (t *stockTap) checkTimeout(asked, granted time.Duration) {
 	switch {
 	case asked != granted:
 		t.w.warn(history.Warning{
-			Kind: warnings.OtherSessionTimeout, Subject: fmt.Sprintf("%v for %v", granted, asked),
+			Kind: warnings.StockServerDiffers, Verbose: true, Subject: fmt.Sprintf("%v for %v", granted, asked),
 			Message: fmt.Sprintf("%s asked for a session timeout of %v, and was granted %v", t.w.log.HostName(t.client), asked, granted),
 			Remedy:  "a stock server grants 4s to 40s; if yours would grant another timeout than this, " + setSessionLimits,
 		})

@@ -96,7 +96,7 @@ func TestWhatIsSpared(t *testing.T) {
 	require.True(t, c.gets(c.create(Caller{Unread: recorded.UnreadRuntime{Name: "pypy3", Reason: "it is new"}}, wire.OK)))
 	unread := NoTarget(Sum(recorded.WriteSites{}, w.Seen()))
 	require.Equal(t, "lost-replies cannot work on pypy3: no reply was lost, because it is new", unread.Message)
-	require.Equal(t, warnings.Level2, warnings.LevelOf(unread))
+	require.Equal(t, warnings.NoVerdict, warnings.ResultOf(unread.Kind))
 	require.True(t, c.gets(slices.Concat(c.create(place(1, 1), wire.OK), c.create(ofTest, wire.OK))), "a reset would hit the test's write")
 	require.Empty(t, w.Targets())
 	require.False(t, c.gets(c.create(place(1, 1), wire.OK)))

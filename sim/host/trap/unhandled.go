@@ -71,8 +71,7 @@ func (g *Guest) unhandledCrashes() (all []recorded.ProvokedCrash) {
 		for _, e := range list.All() {
 			c := e.Crash(g.Number())
 			isSame := func(old recorded.ProvokedCrash) bool { return old.After == c.After && old.Failure == c.Failure }
-			rivals := slices.DeleteFunc(slices.Clone(all), func(old recorded.ProvokedCrash) bool { return old.Level > c.Level })
-			if len(rivals) < maxBackgroundCrashes && !slices.ContainsFunc(rivals, isSame) {
+			if len(all) < maxBackgroundCrashes && !slices.ContainsFunc(all, isSame) {
 				all = append(all, c)
 			}
 		}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/sim/callsites/processes"
 	"github.com/zoobreak/zoobreak/sim/host/trap/internal/unhandled"
 )
@@ -74,7 +73,6 @@ func (t *thread) passFuture() {
 		case processes.Taken:
 			g.unhandled().Taken(e)
 		case processes.Dropped:
-			e.Level = warnings.Level2
 			g.unhandled().Add(e)
 		}
 	}

@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // An exception has ended a callback if a client library of ZooKeeper has called the user's code, and has then caught and logged it.
@@ -23,7 +22,7 @@ const (
 )
 
 func (e Exception) ofCallback() Exception {
-	e.Part, e.Level = recorded.Callback, warnings.Level2
+	e.Part = recorded.Callback
 	return e
 }
 

@@ -1,7 +1,6 @@
 package unhandled
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -13,7 +12,7 @@ const (
 	cache    = "org.apache.curator.framework.recipes.cache.TreeCache"
 	full     = "acme.FullException: a"
 	listener = java + "\tat " + cache + ".callListeners(TreeCache.java:8)\n\tat java.base/java.lang.Thread.run(Thread.java:9)\n"
-	escaped  = "callback " + full + " (Worker.java:7) at level 2"
+	escaped  = "callback " + full + " (Worker.java:7)"
 )
 
 // threadIn returns a thread whose logger was called by the methods, innermost first.
@@ -33,7 +32,7 @@ func TestAListenersExceptionCountsIfItsLibraryLogsIt(t *testing.T) {
 		{library, full + listener, escaped},
 		{library, "any words\n" + full + listener, escaped},
 		{threadIn(cache+".handle", "acme.Main.main"), full + listener, escaped},
-		{library, "acme.Worker$Full: a" + listener, "callback acme.Worker$Full: a (Worker.java:7) at level 2"},
+		{library, "acme.Worker$Full: a" + listener, "callback acme.Worker$Full: a (Worker.java:7)"},
 		{library, "Listener (a) threw an exception\n" + full + listener, "callback " + full + " (Worker.java:7)"},
 		{library, "java.lang.AssertionError: a" + listener, "check java.lang.AssertionError: a (Worker.java:7)"},
 		{library, "java.lang.InterruptedException" + listener, ""},
@@ -52,20 +51,7 @@ func TestAListenersExceptionCountsIfItsLibraryLogsIt(t *testing.T) {
 func TestATracebackThatBeginsInKazooIsOfACallback(t *testing.T) {
 	const begin, own = "Traceback (most recent call last):\n", "  File \"/app/a.py\", line 5, in changed\n"
 	const recipe = "  File \"/usr/lib/python3/dist-packages/kazoo/recipe/cache.py\", line 2, in publish\n"
-	assert.Equal(t, "callback OSError: (a.py:5) at level 2", summary(listOf("any words\n"+begin+recipe+own+"OSError", false)))
+	assert.Equal(t, "callback OSError: (a.py:5)", summary(listOf("any words\n"+begin+recipe+own+"OSError", false)))
 	assert.Empty(t, summary(listOf(begin+own+recipe+own+"OSError", false)), "the program has caught it")
 	assert.Empty(t, summary(listOf(begin+recipe+"OSError", false)))
-}
-
-func TestLevel2DisplacesNothingOfLevel1(t *testing.T) {
-	const known = "Error while calling watcher\n" + full + listener
-	assert.Equal(t, "callback "+full+" (Worker.java:7)", summary(printedBy(threadIn(cache+".handle"), full+listener+known)))
-
-	many := ""
-	for i := range 2 * maxFound {
-		many += fmt.Sprintf("acme.Kind%dException%s", i, listener)
-	}
-	all := printedBy(threadIn(cache+".handle"), many+known).All()
-	assert.Len(t, all, maxFound+1)
-	assert.Zero(t, all[maxFound].Level)
 }

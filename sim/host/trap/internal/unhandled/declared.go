@@ -5,7 +5,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/history/wordline"
 )
 
@@ -33,10 +32,7 @@ func (l *List) Declare(line string, now func() Moment) bool {
 		e.Stack = append(e.Stack, frames.Python(f.Function, f.File, f.Number))
 	}
 	switch event {
-	case "logged":
-		l.Add(e.logged(heading))
-	case "logged-2":
-		e.Level = warnings.Level2
+	case "logged", "logged-2":
 		l.Add(e.logged(heading))
 	case "tested":
 		l.tested(e)

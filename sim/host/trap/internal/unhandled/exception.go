@@ -26,8 +26,6 @@ type Exception struct {
 	Part  recorded.ProgramPart
 	Text  string         // its type and its message
 	Stack []history.Site // innermost first
-	// Level is warnings.Level2 if release 7be64f90 did not recognize it, and otherwise not set.
-	Level recorded.StrictLevel
 }
 
 const maxText = 300
@@ -70,7 +68,7 @@ func (e Exception) Crash(client int) recorded.ProvokedCrash {
 		crash.Message += fmt.Sprintf(" (%s:%d)", path.Base(site.File), site.Line)
 	}
 	return recorded.ProvokedCrash{
-		BackgroundCrash: recorded.BackgroundCrash{Client: client, At: e.At, Failure: crash}, After: e.After, Part: e.Part, Level: e.Level,
+		BackgroundCrash: recorded.BackgroundCrash{Client: client, At: e.At, Failure: crash}, After: e.After, Part: e.Part,
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // List has the first exception of each type and place in one incarnation of a program. The zero value is ready for use.
@@ -36,7 +35,7 @@ func (l *List) Read(line string, isError bool, now func() Moment, printer Printe
 	before := s.state
 	s.read(line, now, l.Add)
 	if before == inPython && s.state == outside && s.beginsAtTop() && printer != nil && printer.HasLeftProgram() {
-		s.latest.Part, s.latest.Level = recorded.MainThread, warnings.Lax // also if its cause is a group
+		s.latest.Part = recorded.MainThread
 	}
 	if s.state == inJava && s.catcher == unasked && endsAtCallback(s.latest.Stack) {
 		s.catcher = javaCatcher(s.heading, printer)
@@ -48,9 +47,7 @@ func (l *List) Add(e Exception) {
 	if e.Part == "" || e.Text == "" || frames.ParseError(e.Text).IsInterrupt() || strings.Contains(e.Text, "java.lang.InterruptedException") {
 		return
 	}
-	// Those of a higher level fail fewer tests, so they must not keep it out.
-	rivals := slices.DeleteFunc(slices.Clone(l.found), func(old Exception) bool { return old.Level > e.Level })
-	if len(rivals) < maxFound && !slices.ContainsFunc(rivals, e.isLike) {
+	if len(l.found) < maxFound && !slices.ContainsFunc(l.found, e.isLike) {
 		l.found = append(l.found, e)
 	}
 }
@@ -89,7 +86,6 @@ func (l *List) All() []Exception {
 	all.Add(l.output.exception())
 	all.Add(l.errors.exception())
 	return slices.DeleteFunc(slices.Clone(all.found), func(e Exception) bool {
-		outranks := func(other Exception) bool { return other.Level < e.Level && other.isLike(e) }
-		return slices.ContainsFunc(l.reported, e.isQuotedIn) || slices.ContainsFunc(all.found, outranks)
+		return slices.ContainsFunc(l.reported, e.isQuotedIn)
 	})
 }

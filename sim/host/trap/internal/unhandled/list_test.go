@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 const (
@@ -45,11 +44,7 @@ func summary(l *List) string {
 	var all []string
 	for _, e := range l.All() {
 		c := e.Crash(1)
-		text := string(c.Part) + " " + c.Failure.Message
-		if c.Level == warnings.Level2 {
-			text += " at level 2"
-		}
-		all = append(all, text)
+		all = append(all, string(c.Part)+" "+c.Failure.Message)
 	}
 	return strings.Join(all, "; ")
 }

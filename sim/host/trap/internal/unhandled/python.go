@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // The exceptions of Python that only level 2 of strict includes.
@@ -30,14 +29,14 @@ var ofFreedFuture = regexp.MustCompile(`\w exception was never retrieved`)
 
 // ofFreedJob completes an exception that asyncio has logged when it freed its future, which may be long after the job's end.
 func (e Exception) ofFreedJob() Exception {
-	e.Part, e.After, e.Level = recorded.Task, "", warnings.Level2
+	e.Part, e.After = recorded.Task, ""
 	return e
 }
 
-// tested takes the exception of a future at which only concurrent.futures.wait has looked. Level 1 takes that for a read.
+// tested takes the exception of a future at which only concurrent.futures.wait has looked.
 func (l *List) tested(e Exception) {
 	l.Taken(e)
-	e.Part, e.Level = recorded.FutureTask, warnings.Level2
+	e.Part = recorded.FutureTask
 	l.Add(e)
 }
 
@@ -48,7 +47,7 @@ const groupBegins, groupContinues = "  + Exception Group Traceback (most recent 
 func (s *stream) readGroup(line string, now func() Moment, done func(Exception)) bool {
 	if line == groupBegins && s.state != beforeEffect {
 		s.beginPython(now(), done)
-		s.state, s.latest.Level = inGroup, warnings.Level2
+		s.state = inGroup
 		return true
 	}
 	inner, continues := strings.CutPrefix(line, groupContinues)

@@ -19,17 +19,17 @@ func TestPythonsExceptionsOfLevel2(t *testing.T) {
 		return prefix + "logged any OSError no poll worker.py 5 f /usr/lib/python3/dist-packages/kazoo/" + file + " 3"
 	}
 	for _, c := range []struct{ output, want string }{
-		{job + python + "OSError: no", "task OSError: no (worker.py:5) at level 2"},
+		{job + python + "OSError: no", "task OSError: no (worker.py:5)"},
 		{job + library + "OSError: no", ""},
 		{job + python + "AssertionError: no", "check AssertionError: no (worker.py:5)"},
-		{task + group, "task ExceptionGroup: two (worker.py:8) at level 2"},
-		{task + group + link + python + "Gone", "task Gone: (worker.py:5) at level 2"},
+		{task + group, "task ExceptionGroup: two (worker.py:8)"},
+		{task + group + link + python + "Gone", "task Gone: (worker.py:5)"},
 		{task + python + "OSError: no" + link + group, "task OSError: no (worker.py:5)"},
 		{"will retry\n" + group, ""},
-		{prefix + "future" + stored + prefix + "tested" + stored, "future OSError: no (worker.py:5) at level 2"},
+		{prefix + "future" + stored + prefix + "tested" + stored, "future OSError: no (worker.py:5)"},
 		{prefix + "future" + stored + prefix + "tested" + stored + prefix + "read" + stored, ""},
-		{prefix + "logged-2 % AssertionError no poll worker.py 5", "check AssertionError: no (worker.py:5) at level 2"},
-		{caughtIn("recipe/cache.py"), "callback OSError: no (worker.py:5) at level 2"},
+		{prefix + "logged-2 % AssertionError no poll worker.py 5", "check AssertionError: no (worker.py:5)"},
+		{caughtIn("recipe/cache.py"), "callback OSError: no (worker.py:5)"},
 		{caughtIn("recipe/watchers.py"), ""},
 	} {
 		assert.Equal(t, c.want, summary(listOf(c.output, false)), c.output)

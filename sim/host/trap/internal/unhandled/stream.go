@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/frames"
-	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // stream finds the traces of Java and Python in one stream of output.
@@ -63,7 +62,6 @@ func (s *stream) beginPython(now Moment, done func(Exception)) {
 	heading, next := s.lineBefore(len(s.recent)), Exception{Moment: now}
 	if s.state == beforeEffect { // the heading is about the last exception of a chain
 		heading, s.heading, s.latest.Part = s.heading, "", ""
-		next.Level = s.latest.Level // if the cause is a group, only level 2 has seen the heading
 	}
 	done(s.exception())
 	*s = stream{state: inPython, heading: heading, latest: next}
@@ -72,26 +70,26 @@ func (s *stream) beginPython(now Moment, done func(Exception)) {
 func (s *stream) beginJava(now Moment, done func(Exception)) {
 	done(s.exception())
 	next := stream{state: inJava, latest: Exception{Moment: now}}
-	if i, level := s.javaException(); i >= 0 {
-		next.heading, next.latest.Text, next.latest.Level = s.lineBefore(i), s.recent[i], level
+	if i := s.javaException(); i >= 0 {
+		next.heading, next.latest.Text = s.lineBefore(i), s.recent[i]
 	}
 	*s = next
 }
 
 // javaException looks back for the first line of the exception, whose message may have several. It returns -1 if there is none.
-func (s *stream) javaException() (index int, level warnings.Level) {
+func (s *stream) javaException() int {
 	for i, line := range slices.Backward(s.recent) {
 		if strings.HasPrefix(line, "Exception in thread ") { // the end of that thread reports it
-			return -1, level
+			return -1
 		}
 		if isThrowable.MatchString(frames.ParseError(line).Type) {
-			return i, level
+			return i
 		}
 	}
 	if namesClass.MatchString(s.lineBefore(len(s.recent))) {
-		return len(s.recent) - 1, warnings.Level2
+		return len(s.recent) - 1
 	}
-	return -1, level
+	return -1
 }
 
 var (
