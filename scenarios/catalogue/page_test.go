@@ -12,7 +12,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -31,24 +30,24 @@ that violates a rule under ordinary faults. Each has a fix, which passes on the 
     zoobreak hunt naive-b13          # finds the failure
     zoobreak hunt naive-b13-fixed    # runs the fix under the same faults
 
-A test generates this page. *Failing seeds* counts failures among the seeds tried, in an earlier build, so your count can differ. The *smallest plan* is the result of shrinking, and you can
-[replay it](naive-reports.md).
+A test generates this page. The smallest plan that shows each failure has the recipe's id as its name, and
+[one file](../../scenarios/catalogue/testdata/naive-reports.txt) has the timelines of all these plans. In a clone:
+
+    zoobreak replay scenarios/catalogue/testdata/naive/B01.json
 
 `
 
-// The page of the mistakes says what their entries say, and what was measured.
+// The page lists each naive recipe with the rule that it violates.
 func TestPageOfNaiveRecipes(t *testing.T) {
 	var b strings.Builder
 	b.WriteString(opening)
-	b.WriteString("| | naive recipe | violates | failing seeds | smallest plan |\n|---|---|---|---|---|\n")
+	b.WriteString("| | naive recipe | violates |\n|---|---|---|\n")
 	for _, p := range Pairs() {
-		m := loadMeasurement(t, p.ID)
 		name := p.Name
 		if p.Policy != "" {
 			name += fmt.Sprintf(" (with the retry policy `%s`)", p.Policy)
 		}
-		plan := printable.Count(m.Faults, "fault") + ", " + printable.Count(m.Ops, "operation")
-		fmt.Fprintf(&b, "| %s | %s | %s | %d in %d | %s |\n", p.ID, name, p.Rule, m.Broke, m.Seeds, plan)
+		fmt.Fprintf(&b, "| %s | %s | %s |\n", p.ID, name, p.Rule)
 	}
 	isPage(t, page, b.String())
 }
