@@ -31,6 +31,9 @@ func (h *goTest) pass(r *regression.Result) {
 		}
 	}
 	text := h.early + p.Headline + "\n" + strings.Join(append(p.Lines, h.notShared()...), "\n")
+	if h.failsWithoutVerdict() {
+		return
+	}
 	ending := codeCoverage(s.Code)
 	if h.settings.Verbose {
 		text += knownDefects(s) + inFull(s)

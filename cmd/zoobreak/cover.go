@@ -22,6 +22,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -37,7 +38,8 @@ func (f huntFlags) pool(c *cobra.Command, hunted []*scenarios.Scenario) (*worker
 			return pool, tally, nil
 		}
 		warnNow(c.ErrOrStderr(), warnings.ToolchainLimit, "no code coverage, so only server states guide the search: %v", err)
-		if err := refuseIfStrict(history.Warning{Kind: warnings.ToolchainLimit, Subject: "cover"}, hunted); err != nil {
+		asked := func(settings.Settings) bool { return f.set.Cover }
+		if err := withoutMode(history.Warning{Kind: warnings.ToolchainLimit, Subject: "cover"}, hunted, asked); err != nil {
 			return nil, nil, err
 		}
 	}

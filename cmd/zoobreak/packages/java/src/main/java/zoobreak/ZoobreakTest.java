@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestTemplate
 @ExtendWith(HuntExtension.class)
 public @interface ZoobreakTest {
-    /** How many processes run the method. */
+    /** How many processes run the method. By default three do. */
     int clients() default HuntExtension.DEFAULT_CLIENTS;
 
     /** How many seeds run. The option zoobreak.seeds overrides it. */
