@@ -21,7 +21,7 @@ func (h *goTest) pass(r *regression.Result) {
 	s := r.Seeds.Summary
 	h.warnIfUndeclared(s)
 	if r.FaultsOff {
-		h.warn(regression.Warning(warnings.PartlyTested, "", "-zoobreak.no-faults is set, so no fault was injected and no saved plan was run"))
+		h.warn(regression.Warning(warnings.FaultsOff, "", "-zoobreak.no-faults is set, so no fault was injected and no saved plan was run"))
 	}
 	p := r.Pass()
 	h.warn(p.Warnings...)

@@ -59,10 +59,7 @@ func similarPath(missing string, existing []string) string {
 
 // isMistyped is false for names that differ only in a number, as those of shards do.
 func isMistyped(name, other string) bool {
-	edits := 1
-	if min(len(name), len(other)) >= 8 {
-		edits = 2
-	}
+	edits := min(min(len(name), len(other))/4, 2) // short names differ in one letter by chance
 	isNumbered := declared.WithoutNumbers(name) == declared.WithoutNumbers(other)
 	return !isNumbered && !strings.Contains(other, "/") && spelling.Distance(strings.ToLower(name), strings.ToLower(other)) <= edits
 }

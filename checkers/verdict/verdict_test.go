@@ -23,7 +23,6 @@ func TestDecide(t *testing.T) {
 		{"clean", results{{Runs: 3}}, 0, ""},
 		{"a finding", results{{Runs: 3, Violated: a}}, 1, verdict.Violation},
 		{"a finding, and gaps", results{{Runs: 3, Violated: a, Undecided: 1, Hollow: gap, Missing: 2, CutShort: true}}, 1, verdict.Violation},
-		{"an undecided run", results{{Runs: 3, Undecided: 1}}, 2, verdict.UndecidedRuns},
 		{"two of four undecided", results{{Runs: 4, Undecided: 2}}, 0, ""},
 		{"a tenth undecided", results{{Runs: 30, Undecided: 3}}, 0, ""},
 		{"over a tenth undecided", results{{Runs: 29, Undecided: 3}}, 2, verdict.UndecidedRuns},

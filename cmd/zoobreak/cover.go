@@ -37,8 +37,8 @@ func (f huntFlags) pool(c *cobra.Command, hunted []*scenarios.Scenario) (*worker
 		if err == nil {
 			return pool, tally, nil
 		}
-		warnNow(c.ErrOrStderr(), warnings.ToolchainLimit, "no code coverage, so only server states guide the search: %v", err)
-		asked := func(settings.Settings) bool { return f.set.Cover }
+		warnNow(c.ErrOrStderr(), warnings.MachineLimit, "no code coverage, so only server states guide the search: %v", err)
+		asked := func(settings.Settings) bool { return c.Flags().Changed("cover") }
 		if err := withoutMode(history.Warning{Kind: warnings.ToolchainLimit, Subject: "cover"}, hunted, asked); err != nil {
 			return nil, nil, err
 		}

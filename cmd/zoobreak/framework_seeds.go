@@ -55,7 +55,7 @@ func (t *frameworkTest) pass(x *regression.Result) {
 		s.Scope = s.Scope.InFramework(t.scenario.programRole())
 	}
 	if x.FaultsOff {
-		r.warn(warnings.PartlyTested, "", "no fault was injected and no saved plan was run, as asked")
+		r.warn(warnings.FaultsOff, "", "no fault was injected and no saved plan was run, as asked")
 	}
 	r.showWarnings(x.Test)
 	p := x.Pass()

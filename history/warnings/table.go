@@ -167,6 +167,11 @@ var notes = []Row{
 		Remedy:  "Read the quoted failure. Handle that error in the program, or accept the warning if it may fail there.",
 	},
 	{
+		Kind: FaultsOff, Result: Note, Title: "Faults turned off",
+		Meaning: "No fault was injected and no saved plan ran, as a setting asked.",
+		Remedy:  "Remove that setting once the test works.",
+	},
+	{
 		Kind: GaveUp, Result: Note, OfProgram: true, Title: "Program gave up",
 		Meaning: "A program stopped trying during a long outage or a late fault, which the test does not require it to survive.",
 		Remedy:  "Let the program retry, or state the longest outage that it must survive.",
@@ -200,11 +205,11 @@ var notes = []Row{
 	},
 	{
 		Kind: PartlyTested, Result: Note, Title: "Test reached only a part",
-		Meaning: "Some faults were off or missed, a part of a property was not reached, or a few runs have no verdict.",
+		Meaning: "Some faults missed, a part of a property was not reached, or a few runs have no verdict.",
 		Remedy:  "Follow the warning to test that part too.",
 		Formerly: []history.WarningKind{
-			"ends-early", "fault-untested", "faults-off", "long-outage-untested", "loss-unproven", "property-untested",
-			"readiness-unchecked", "run-undecided", "unsynced-rename",
+			"ends-early", "fault-untested", "long-outage-untested", "loss-unproven", "property-untested",
+			"readiness-unchecked", "run-undecided", "unsynced-rename", "variable-not-shared",
 		},
 	},
 	{
