@@ -59,6 +59,7 @@ final class ExistingHunt {
         private final Handover handover;
         /** Says what has been left out because the test fails with it. */
         private final List<String> doubts = new ArrayList<>();
+        /** The same for settings of the build, whose failure is none of the program. */
         private final List<String> omissions = new ArrayList<>();
 
         Attempts(HuntedTest test, Simulated options, DeclaredOrder order, List<String> earlier) throws IllegalAccessException {
