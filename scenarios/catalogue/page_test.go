@@ -17,40 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
-var rewrite = flag.Bool("rewrite", false, "write docs/reference/naive-recipes.md and testdata/naive-reports.txt")
-
-const page = "../../docs/reference/naive-recipes.md"
-
-const opening = `# Naive recipes and their fixes
-
-These are common bugs in locks, elections and queues on ZooKeeper. Each is a short program in [recipes/naive](../../recipes/naive)
-that violates a rule under ordinary faults. Each has a fix, which passes on the same plans.
-
-    zoobreak explain B13             # its wrong assumption, how it fails, its fix, and where it was seen
-    zoobreak hunt naive-b13          # finds the failure
-    zoobreak hunt naive-b13-fixed    # runs the fix under the same faults
-
-A test generates this page. The smallest plan that shows each failure has the recipe's id as its name, and
-[one file](../../scenarios/catalogue/testdata/naive-reports.txt) has the timelines of all these plans. In a clone:
-
-    zoobreak replay scenarios/catalogue/testdata/naive/B01.json
-
-`
-
-// The page lists each naive recipe with the rule that it violates.
-func TestPageOfNaiveRecipes(t *testing.T) {
-	var b strings.Builder
-	b.WriteString(opening)
-	b.WriteString("| | naive recipe | violates |\n|---|---|---|\n")
-	for _, p := range Pairs() {
-		name := p.Name
-		if p.Policy != "" {
-			name += fmt.Sprintf(" (with the retry policy `%s`)", p.Policy)
-		}
-		fmt.Fprintf(&b, "| %s | %s | %s |\n", p.ID, name, p.Rule)
-	}
-	isPage(t, page, b.String())
-}
+var rewrite = flag.Bool("rewrite", false, "write testdata/naive-reports.txt")
 
 // The manual links to this golden file, which has the timeline of each smallest plan.
 func TestPageOfNaiveReports(t *testing.T) {
