@@ -3,12 +3,15 @@ package hunt
 import (
 	"fmt"
 	"slices"
+	"time"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/card"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 )
 
 // A saved plan passes once its bug is fixed. It also passes once a change of the program, such as a longer timeout, has
@@ -67,13 +70,20 @@ func reached(o *outcome.Outcome, precondition string) bool {
 	return slices.ContainsFunc(o.Checks, func(c outcome.Check) bool { return c.Threats[precondition] > 0 })
 }
 
+// scaledSessions is the most session timeouts that a hunt draws for a fault which follows them without a limit.
+const scaledSessions = 3
+
 // rescaled returns the plan with faults that follow the programs' session timeouts, or nil if they do already. Earlier
-// releases took that away when they shrank a plan.
-func rescaled(p *scenarios.Plan) *scenarios.Plan {
+// releases took that away when they shrank a plan. No fault grows beyond what a hunt may draw: one that was not drawn around the
+// session keeps its length, and none exceeds the longest outage, unless that is 0.
+func rescaled(p *scenarios.Plan, longestOutage clock.Span) *scenarios.Plan {
 	q := *p
 	q.Faults = slices.Clone(p.Faults)
 	for i, c := range q.Faults {
-		q.Faults[i].Scaled = c.For != 0
+		hasRoom := longestOutage == 0 || c.For < longestOutage
+		if !c.Scaled && hasRoom && 0 < c.For && c.For <= scaledSessions*p.Session && !patterns.OutlastsRetries(c) {
+			q.Faults[i].Scaled, q.Faults[i].AtMost = true, longestOutage
+		}
 	}
 	if !p.FollowSessions || slices.Equal(p.Faults, q.Faults) || q.Validate() != nil {
 		return nil
@@ -83,7 +93,8 @@ func rescaled(p *scenarios.Plan) *scenarios.Plan {
 
 // tryRescaled takes a replay of real processes. If that has found nothing, and the rescaled plan fails, it returns this one.
 func (g *regression) tryRescaled(x Replayed) (Replayed, error) {
-	p := rescaled(g.plan)
+	longestOutage, _ := time.ParseDuration(x.Outcome.Settings["longest-outage"]) // 0 if the test has none
+	p := rescaled(g.plan, clock.Span(longestOutage))
 	passes := x.Outcome.Verdict == outcome.Pass || x.Outcome.Verdict == outcome.Vacuous
 	// Half of a cluster's plans are drawn without scaled faults, so one of unknown origin may be meant as it is.
 	if p == nil || !passes || g.record == nil && p.GuestServers {
