@@ -49,7 +49,7 @@ func (o *orphan) judge() {
 
 func (o *orphan) judgeFailed(op, granted *history.Op, i int) {
 	if op.Kind == history.Acquire {
-		if n := o.leftByLock(op, o.nextAcquire(op.Client, i)); n != nil && !o.isAccountedFor(op, n) {
+		if n := o.leftByLock(op, o.nextAcquire(op.Client, i)); n != nil && !o.isAccountedFor(op, n) && !o.wentWithSession(op, n) {
 			o.leaves("failed Lock leaves its node", outcome.Bug, "Lock", op, n)
 		}
 		return
@@ -58,7 +58,7 @@ func (o *orphan) judgeFailed(op, granted *history.Op, i int) {
 		// The caller of a failed Unlock knows its node and may try again while its session
 		// lives: that the node stays until then is how ephemeral nodes are documented. The
 		// caller of a failed Lock has nothing to try it with.
-		if n := o.leftByUnlock(op, granted); n != nil {
+		if n := o.leftByUnlock(op, granted); n != nil && !o.wentWithSession(op, n) {
 			o.leaves("failed Unlock leaves its node", outcome.Limitation, "Unlock", op, n)
 		}
 	}

@@ -69,3 +69,21 @@ func (o *orphan) asksInParallel(client int, until uint64) bool {
 	}
 	return false
 }
+
+// wentWithSession reports whether the node's session expired before a user's program had the time to delete the node. Only the
+// time counts in which it heard from the servers.
+func (o *orphan) wentWithSession(failed *history.Op, n *Ephemeral) bool {
+	x := o.index()
+	session := x.Session(n.Session)
+	isGuest := slices.ContainsFunc(o.Facts, func(f history.Fact) bool { return f.Kind == history.Dialed && f.Client == failed.Client })
+	if !isGuest || session.Expired == nil || n.Deleted == Endless {
+		return false
+	}
+	var connected time.Duration
+	for _, hello := range session.Handshakes {
+		if hello.Detail != nil {
+			connected += max(0, hello.Detail.HeardAt.Sub(max(hello.ReturnAt, failed.ReturnAt, x.TimeOf(n.Created))))
+		}
+	}
+	return connected <= shutdownTime
+}

@@ -2,6 +2,7 @@ package checkers
 
 import (
 	"testing"
+	"time"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -185,5 +186,25 @@ func TestOrphanOfAFailedUnlock(t *testing.T) {
 			s.creates(1, "/lock/n-0", 1)
 			s.did(lockOp(history.Release, 1, 0), history.Fail)
 		}, verdict: outcome.Pass, examined: 1, threat: 1},
+	})
+}
+
+func TestANodeThatGoesWithItsSessionIsNoOrphan(t *testing.T) {
+	expiresAfter := func(contact time.Duration) func(*story) {
+		return func(s *story) {
+			s.fact(history.Dialed, 0, history.Fact{Client: 1, Guest: &history.Guest{ZooKeeper: true}})
+			connection := &history.Detail{}
+			s.did(history.Op{Client: 1, Kind: history.Wire, Name: history.Handshake, Session: sessionOf(1), Detail: connection}, history.OK)
+			s.asks(1, "/lock/n-0", 1, history.Fail, nil)
+			connection.HeardAt = s.at.Add(contact)
+			s.waits(10 * time.Second)
+			s.fact(history.SessionExpired, 1, history.Fact{Session: sessionOf(1)})
+			s.endsWith(1, "/lock/n-0", 2)
+		}
+	}
+	readAloud(t, Orphan(), lockCallFailed, []chapter{
+		{name: "the program never hears from the servers again", log: expiresAfter(0), verdict: outcome.Pass, examined: 1, threat: 1},
+		{name: "it had the time to delete the node", log: expiresAfter(5 * time.Second), verdict: outcome.Fail, examined: 1, threat: 1,
+			found: []string{"U7-orphan-node: failed Lock leaves its node"}},
 	})
 }

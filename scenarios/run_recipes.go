@@ -1,6 +1,8 @@
 package scenarios
 
 import (
+	"slices"
+
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/declared"
 	"github.com/zoobreak/zoobreak/checkers/programs"
@@ -37,10 +39,12 @@ func (b *binding) countRecipes(log *history.Log, out *outcome.Outcome) *recorded
 }
 
 // requireCompletion makes a fault-free run vacuous if it began a recipe and never completed it. Under faults that can be right,
-// so there only a hunt as a whole must complete it.
+// so there only a hunt as a whole must complete it. The same holds if a waiter has given up, and its node was checked.
 func (set *CheckerSet) requireCompletion(out *outcome.Outcome) {
 	gaps := declared.Incomplete(out.Recipes)
-	if len(gaps) > 0 && out.Verdict == outcome.Pass && len(set.plan.Faults) == 0 {
+	checksNodes := func(c outcome.Check) bool { return c.Name == checkers.Orphan().Name() && c.Examined > 0 }
+	hasWithdrawn := len(gaps) == 1 && out.Recipes.Acquisitions+out.Recipes.Terms == 0 && slices.ContainsFunc(out.Checks, checksNodes)
+	if len(gaps) > 0 && !hasWithdrawn && out.Verdict == outcome.Pass && len(set.plan.Faults) == 0 {
 		out.Verdict, out.Reason = outcome.Vacuous, gaps[0]
 	}
 }
