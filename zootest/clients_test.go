@@ -130,13 +130,26 @@ func (c lateReadErrors) Read(b []byte) (int, error) {
 	return n, err
 }
 
+// hiddenWriteErrors is the workaround for the library's deadlock.
+type hiddenWriteErrors struct{ net.Conn }
+
+func (c hiddenWriteErrors) Write(b []byte) (int, error) {
+	if _, err := c.Conn.Write(b); err != nil {
+		c.Conn.Close()
+	}
+	return len(b), nil
+}
+
 // reauthenticates keeps a session with credentials. The library deadlocks only if its writer notices a reset before its reader
 // does. Tier A does not decide that order, so the connection does.
-func reauthenticates(p *Process) {
+func reauthenticates(p *Process, worksAround bool) {
 	dial := func(network, address string, timeout time.Duration) (net.Conn, error) {
 		conn, err := p.Dial(network, address, timeout)
 		if err != nil {
 			return nil, err
+		}
+		if worksAround {
+			conn = hiddenWriteErrors{conn}
 		}
 		return lateReadErrors{conn}, nil
 	}
@@ -150,19 +163,20 @@ func reauthenticates(p *Process) {
 }
 
 func TestTheDeadlockOfCurrentZKInReauthenticationIsKnown(t *testing.T) {
-	s := scenario("reauth", World{Clients: 1}.orDefault(), reauthenticates)
+	worksAround := false
+	s := scenario("reauth", World{Clients: 1}.orDefault(), func(p *Process) { reauthenticates(p, worksAround) })
 	p := s.Draw(1)
 	first := fault.Clause{Kind: fault.Reset, Who: fault.Client(1), At: clock.Span(time.Second)}
 	again := first
 	again.On, again.Nth = fault.OnReply, 1
 	p.Faults = []fault.Clause{first, again}
 	out, _ := scenarios.Run(s, p, scenarios.Options{})
-	require.Empty(t, rulesBroken(out))
-	require.Equal(t, 1, threats(out, "known defect of go-zookeeper/zk: deadlock when credentials cannot be sent again"))
+	require.NotEmpty(t, out.Findings())
+	require.Equal(t, "go-zookeeper/reauth-deadlock", out.Findings()[0].Defect)
 
-	s.Settings.KnownDefects = true
+	worksAround = true
 	out, _ = scenarios.Run(s, p, scenarios.Options{})
-	require.NotEmpty(t, rulesBroken(out))
+	require.Empty(t, rulesBroken(out))
 }
 
 func TestASessionThatIsReplacedMustBeClosed(t *testing.T) {

@@ -273,9 +273,9 @@ func TestWhatCannotCrossAProcessIsRefused(t *testing.T) {
 	require.NotContains(t, output, "zoobreak.tier process")
 }
 
-func TestAVariableThatWasNotSharedLeavesNoVerdict(t *testing.T) {
+func TestAPassNamesTheVariableThatWasNotShared(t *testing.T) {
 	t.Parallel()
-	require.Regexp(t, `no verdict: the program changes holders,`, withoutFaults(t, t.TempDir(), "Captures", false))
+	require.Regexp(t, `warning: Captures: the program changes holders,`, withoutFaults(t, t.TempDir(), "Captures", true))
 }
 
 func TestAHuntWithoutAVerdictContinuesAsProcesses(t *testing.T) {

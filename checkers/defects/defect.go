@@ -1,6 +1,7 @@
 package defects
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -13,7 +14,11 @@ type Defect struct {
 	Name string // users accept it, so it cannot change
 	Library
 	Effect string // what happens in production, in sentences
-	Remedy        // the zero value if none is known
+	Remedy
+	// NoRemedy says, in a clause, why the Remedy is empty.
+	NoRemedy string
+	// Note is the kind of its note, if it only delays a client or leaves a goroutine. Any other defect is a finding.
+	Note history.WarningKind
 
 	// recognize returns the request that went wrong, if the defect explains a symptom. It is nil for a defect that is excused.
 	recognize func(*symptom) *history.Op
@@ -52,7 +57,7 @@ func (d Defect) Blame() string {
 // Advice says what a user of the library can do.
 func (d Defect) Advice() string {
 	if d.Workaround == "" {
-		return "No workaround is known."
+		return "There is no workaround, because " + d.NoRemedy + "."
 	}
 	return fmt.Sprintf("Workaround: %s (see zoobreak's %s).", d.Workaround, d.Example)
 }
@@ -68,10 +73,10 @@ func Describe(name string) string {
 
 // Warning returns that for an excused violation of a rule.
 func (d Defect) Warning(rule, violation string) history.Warning {
-	remedy := fmt.Sprintf("no workaround is known; to tolerate only this defect, accept %q", d.Name)
+	remedy := fmt.Sprintf("there is no workaround, because %s; to tolerate only this defect, accept %q", d.NoRemedy, d.Name)
 	if d.Workaround != "" {
 		remedy = fmt.Sprintf("%s (see zoobreak's %s), or accept %q", d.Workaround, d.Example, d.Name)
 	}
 	message := fmt.Sprintf("%s, a known defect of %s: %s", d.Name, d.Title, violation)
-	return history.Warning{Kind: warnings.LibraryDefect, Subject: d.Name, Message: message, Remedy: remedy, Rule: rule}
+	return history.Warning{Kind: cmp.Or(d.Note, warnings.LibraryDefect), Subject: d.Name, Message: message, Remedy: remedy, Rule: rule}
 }

@@ -1,5 +1,7 @@
 package defects
 
+import "github.com/zoobreak/zoobreak/history/warnings"
+
 var (
 	kazoo   = Library{"kazoo", "2.8 and 2.11"}
 	curator = Library{"Curator", "5.4 and 5.9"}
@@ -36,6 +38,11 @@ const (
 	timeOutAndRepeat = "give the call a timeout, and repeat it"
 	compareSessions  = "compare the session's id before and after acquiring, and close the client if it has changed"
 	closeAfterError  = "after any error of a lock, close the client and go on with a new one"
+	hideWriteErrors  = "let the connections of your dialer close themselves at a failed write, and return no error"
+
+	noTimeout      = "the calls of DoubleBarrier take no timeout, and cannot be cancelled"
+	itemIsUnseen   = "the queue deletes the item before the program has seen it; use a queue that locks its items"
+	roundIsUnknown = "the exception does not say whether the others have passed, so a second call may wait for ever"
 
 	kazooLockExample = "examples/kazoo/workaround/lock.py"
 	kazooWaitExample = "examples/kazoo/workaround/wait.py"
@@ -55,12 +62,14 @@ var Table = []Defect{
 	},
 	{
 		Name: "kazoo/double-barrier-wait", Library: kazoo, recognize: doubleBarrierWait, recipe: kazooBarriers,
-		blocks: true,
-		Effect: "A disconnect drops the watch of DoubleBarrier.enter or leave. The call never returns, and the other parties wait too.",
+		blocks:   true,
+		Effect:   "A disconnect drops the watch of DoubleBarrier.enter or leave. The call never returns, and the other parties wait too.",
+		NoRemedy: noTimeout,
 	},
 	{
 		Name: "kazoo/double-barrier-retry", Library: kazoo, recognize: entersAgain, recipe: kazooBarriers, blocks: true,
-		Effect: "After a disconnect, DoubleBarrier.enter starts again. If another party has begun to leave by then, it never returns.",
+		Effect:   "After a disconnect, DoubleBarrier.enter starts again. If another party has begun to leave by then, it never returns.",
+		NoRemedy: noTimeout,
 	},
 	{
 		Name: "kazoo/barrier-wait", Library: kazoo, recognize: barrierWait, recipe: kazooBarriers, blocks: true,
@@ -76,7 +85,10 @@ var Table = []Defect{
 		Name: "kazoo/queue-own-lock", Library: kazoo, Effect: ownClaim, recognize: unknownClaim(kazooItem), recipe: kazooQueues,
 		Remedy: Remedy{"give get a timeout, and start a new session after that or an error", kazooWaitExample},
 	},
-	{Name: "kazoo/queue-lost-item", Library: kazoo, Effect: itemIsLost, recognize: lostItem(kazooItem), recipe: kazooQueues},
+	{
+		Name: "kazoo/queue-lost-item", Library: kazoo, Effect: itemIsLost, recognize: lostItem(kazooItem), recipe: kazooQueues,
+		NoRemedy: itemIsUnseen,
+	},
 	{
 		Name: "kazoo/failed-lookup", Library: Library{"kazoo", "2.8"}, recognize: failedLookup,
 		Effect: "If no server's name resolves during a reconnect, the client closes itself and never connects again.",
@@ -84,7 +96,8 @@ var Table = []Defect{
 	},
 	{
 		Name: "kazoo/children-watch", Library: kazoo, recognize: childrenWatchStops, recipe: []string{"kazoo/recipe/watchers.py"},
-		Effect: "If the connection breaks again just after a reconnect, ChildrenWatch misses all changes until the next reconnect.",
+		Effect:   "If the connection breaks again just after a reconnect, ChildrenWatch misses all changes until the next reconnect.",
+		NoRemedy: "the recipe neither reports that it has stopped, nor can be told to read again",
 	},
 	{
 		Name: "kazoo/start-timeout", Library: kazoo, recognize: startTimesOut,
@@ -94,6 +107,7 @@ var Table = []Defect{
 	{
 		Name: KazooSilentServer, Library: kazoo,
 		Effect: "A client that keeps sending never notices a silent server, so it leads on after its session has expired.",
+		Remedy: Remedy{"wait for each reply with a timeout, and step down if none comes", "examples/kazoo/workaround/leader.py"},
 	},
 
 	{
@@ -124,29 +138,41 @@ var Table = []Defect{
 		Name: "curator/semaphore-deadlock", Library: Library{"Curator", "5.9"}, recognize: leasesBlockEachOther,
 		recipe: []string{"/InterProcessSemaphoreV2.java"}, blocks: true,
 		Effect: "If the session expires during a semaphore's acquire, two clients can each create a lease and wait for the other's.",
+		Remedy: Remedy{timeOutAndClose, curatorExample},
 	},
 	{
 		Name: "curator/latch-reset", Library: curator, recognize: latchReset, recipe: []string{"/LeaderLatch.java"},
-		Effect: "After a reconnect, LeaderLatch creates a second node and deletes the first while it leads, so two clients lead.",
+		Effect:   "After a reconnect, LeaderLatch creates a second node and deletes the first while it leads, so two clients lead.",
+		NoRemedy: "the latch reports no loss of leadership; only a fencing token limits the harm",
 	},
-	{Name: "curator/queue-own-lock", Library: curator, Effect: ownClaim, recognize: unknownClaim(curatorItem), recipe: curatorQueues},
-	{Name: "curator/queue-lost-item", Library: curator, Effect: itemIsLost, recognize: lostItem(curatorItem), recipe: curatorQueues},
+	{
+		Name: "curator/queue-own-lock", Library: curator, Effect: ownClaim, recognize: unknownClaim(curatorItem), recipe: curatorQueues,
+		NoRemedy: "the queue skips the item on a thread of its own, so the program cannot tell when to end its session",
+	},
+	{
+		Name: "curator/queue-lost-item", Library: curator, Effect: itemIsLost, recognize: lostItem(curatorItem), recipe: curatorQueues,
+		NoRemedy: itemIsUnseen,
+	},
 	{
 		Name: "curator/double-barrier-retry", Library: curator, recognize: barrierRetry,
-		Effect: "After a lost reply, DistributedDoubleBarrier repeats its create or delete, and throws NodeExists or NoNode.",
+		Effect:   "After a lost reply, DistributedDoubleBarrier repeats its create or delete, and throws NodeExists or NoNode.",
+		NoRemedy: roundIsUnknown,
 	},
 	{
 		Name: "curator/double-barrier-no-node", Library: Library{"Curator", "5.9"}, recognize: barrierIsGone,
-		Effect: "If the session expires during DistributedDoubleBarrier.enter, and the empty directory is removed, the call throws NoNode.",
+		Effect:   "If the session expires during DistributedDoubleBarrier.enter, and the empty directory is removed, the call throws NoNode.",
+		NoRemedy: roundIsUnknown,
 	},
 	{
 		Name: "curator/double-barrier-wait", Library: curator, recognize: enterMissesReady,
 		recipe: []string{"/DistributedDoubleBarrier.java"}, blocks: true,
-		Effect: "After a reconnect, DistributedDoubleBarrier.enter misses that the barrier opens, and ignores its timeout.",
+		Effect:   "After a reconnect, DistributedDoubleBarrier.enter misses that the barrier opens, and ignores its timeout.",
+		NoRemedy: "the call ignores its timeout, and the others have passed when it is interrupted",
 	},
 	{
 		Name: "curator/double-barrier-early", Library: curator, recognize: entersEarly, recipe: []string{"/DistributedDoubleBarrier.java"},
-		Effect: "DistributedDoubleBarrier.enter takes a reconnect for the opening of the barrier, and returns before all have arrived.",
+		Effect:   "DistributedDoubleBarrier.enter takes a reconnect for the opening of the barrier, and returns before all have arrived.",
+		NoRemedy: "the call returns exactly as if the barrier had opened",
 	},
 
 	{
@@ -170,18 +196,21 @@ var Table = []Defect{
 	{
 		Name: GoEventLost, Library: goZK,
 		Effect: "If the connection breaks again during a reconnect, a watch misses a change.",
+		Remedy: Remedy{"read each watched node again after every event of the connection", goExample},
 	},
 	{
-		Name: GoSlowHandshake, Library: goZK,
+		Name: GoSlowHandshake, Library: goZK, Note: warnings.SlowFailover,
 		Effect: "If a server falls silent during the handshake, all calls wait for almost seven session timeouts, and the session expires.",
 		Remedy: Remedy{"shorten the first read deadline of each connection in your dialer", goExample},
 	},
 	{
-		Name: GoBlockedFlush, Library: goZK,
+		Name: GoBlockedFlush, Library: goZK, Note: warnings.Excused,
 		Effect: "If the connection breaks during Close, a goroutine stays for ever.",
+		Remedy: Remedy{hideWriteErrors, goExample},
 	},
 	{
 		Name: GoReauthDeadlock, Library: goZK,
 		Effect: "If the credentials cannot be sent after a reconnect, the client blocks for ever.",
+		Remedy: Remedy{hideWriteErrors, goExample},
 	},
 }

@@ -35,18 +35,29 @@ func (c *impatientConn) SetReadDeadline(deadline time.Time) error {
 	return c.Conn.SetReadDeadline(deadline)
 }
 
+// quietConn avoids go-zookeeper/reauth-deadlock and go-zookeeper/blocked-flush, which both begin with a failed write. The
+// library then learns of the broken connection from its next read.
+type quietConn struct{ net.Conn }
+
+func (c quietConn) Write(b []byte) (int, error) {
+	if _, err := c.Conn.Write(b); err != nil {
+		c.Conn.Close()
+	}
+	return len(b), nil
+}
+
 // connectImpatiently leaves time to try every server within one session timeout.
-func connectImpatiently(p *zootest.Process) *zk.Conn {
+func connectImpatiently(p *zootest.Process) (*zk.Conn, <-chan zk.Event) {
 	dial := func(network, address string, timeout time.Duration) (net.Conn, error) {
 		conn, err := p.Dial(network, address, timeout)
 		if err != nil {
 			return nil, err
 		}
-		return &impatientConn{conn, session / time.Duration(len(p.Servers()))}, nil
+		return &impatientConn{quietConn{conn}, session / time.Duration(len(p.Servers()))}, nil
 	}
 	for ; ; time.Sleep(time.Second) { // Connect fails while DNS does
-		if conn, _, err := zk.Connect(p.Servers(), session, zk.WithDialer(dial), zk.WithLogger(p)); err == nil {
-			return conn
+		if conn, events, err := zk.Connect(p.Servers(), session, zk.WithDialer(dial), zk.WithLogger(p)); err == nil {
+			return conn, events
 		}
 	}
 }
@@ -54,7 +65,7 @@ func connectImpatiently(p *zootest.Process) *zk.Conn {
 func TestALockWithWorkarounds(t *testing.T) {
 	zootest.Hunt(t, world(3), func(p *zootest.Process) {
 		for ; p.Running(); time.Sleep(time.Second) {
-			conn := connectImpatiently(p)
+			conn, _ := connectImpatiently(p)
 			lock := zk.NewLock(conn, "/lock", zk.WorldACL(zk.PermAll))
 			for p.Running() && lockOrClose(conn, lock) {
 				p.Acquired(0)
@@ -68,4 +79,28 @@ func TestALockWithWorkarounds(t *testing.T) {
 			conn.Close()
 		}
 	}, zootest.Thorough(), zootest.Seeds(8), zootest.Accept("ME-belief [limitation]", "Lock has no fencing token"))
+}
+
+// The watcher reads its node again after every event of the connection, which avoids go-zookeeper/event-lost.
+func TestAWatcherWithWorkarounds(t *testing.T) {
+	zootest.Hunt(t, world(2), func(p *zootest.Process) {
+		conn, states := connectImpatiently(p)
+		defer conn.Close()
+		for p.Running() && conn.AddAuth("digest", []byte("user:password")) != nil {
+			time.Sleep(100 * time.Millisecond)
+		}
+		for p.Running() {
+			data, _, changed, err := conn.GetW("/config")
+			if err != nil {
+				time.Sleep(100 * time.Millisecond)
+				continue
+			}
+			p.View("/config", data)
+			select {
+			case <-changed:
+			case <-states:
+			case <-p.Context().Done():
+			}
+		}
+	}, zootest.Thorough(), zootest.Seeds(8), zootest.Writes("/config"))
 }

@@ -21,7 +21,7 @@ public class Workaround {
     static boolean takeTurn(CuratorFramework zk, InterProcessLock lock) throws Exception {
         long session = zk.getZookeeperClient().getZooKeeper().getSessionId();
         System.out.println("zoobreak: acquiring /lock/leases");
-        if (!lock.acquire(10, TimeUnit.SECONDS)) return false;
+        if (!lock.acquire(10, TimeUnit.SECONDS)) return false; // curator/semaphore-deadlock
         if (session == 0 || zk.getZookeeperClient().getZooKeeper().getSessionId() != session) return false; // curator/stale-grant
         System.out.println("zoobreak: acquired");
         Thread.sleep(200);

@@ -165,7 +165,7 @@ var unplanned = slices.Concat(
 	files(example{dir: "curator/workaround", debian: curator, build: "./build.sh"}, "workaround"),
 	files(example{dir: "kazoo", debian: kazoo}, "data_watch", "election", "lock", "tree_cache"),
 	files(example{dir: "kazoo", debian: kazoo, prints: "rule lock-granted ["}, "rwlock"), // its defect needs no fault
-	files(example{dir: "kazoo/workaround", debian: kazoo}, "lock", "wait"),
+	files(example{dir: "kazoo/workaround", debian: kazoo}, "leader", "lock", "wait"),
 )
 
 // files returns a copy of e for each scenario file NAME.yaml.

@@ -41,29 +41,22 @@ func TestThePrintedFixesPassInTierB(t *testing.T) {
 	if !*tierB {
 		t.Skip("it builds for tier B: make readme-exact")
 	}
-	passes := func(t *testing.T, dir, accepted string) {
-		c := exec.Command("sh", "-c", advised(t, zoobreak+" test --tier B -v -vet=off -zoobreak.accept="+accepted))
+	passes := func(t *testing.T, dir string) {
+		c := exec.Command("sh", "-c", advised(t, zoobreak+" test --tier B -v -vet=off"))
 		c.Dir, c.Env = dir, moduleEnv()
 		out, err := c.CombinedOutput()
 		require.NoError(t, err, "%s", out)
 		require.Contains(t, string(out), "200 seeds passed")
 	}
-	const slowHandshake, doubleCreate = "go-zookeeper/slow-handshake", "go-zookeeper/double-create"
-	page := document(t, "docs/go-test.md")
-	require.Regexp(t, "Accept `"+slowHandshake+"`.*\n`"+doubleCreate+"`.* Accept it too", page)
-
-	t.Run("lock", func(t *testing.T) {
-		passes(t, moduleOf(t, fixedLock(t)), slowHandshake+" -zoobreak.accept="+doubleCreate)
-	})
-	t.Run("watcher", func(t *testing.T) { passes(t, moduleOf(t, fixedBlock(t, page, watcher)), slowHandshake) })
+	t.Run("lock", func(t *testing.T) { passes(t, moduleOf(t, fixedLock(t))) })
+	t.Run("watcher", func(t *testing.T) { passes(t, moduleOf(t, fixedBlock(t, document(t, "docs/go-test.md"), watcher))) })
 	t.Run("tutorial", func(t *testing.T) {
 		const page = "docs/tutorial.md"
 		code, diffs := blocksOf(t, page, "go"), blocksOf(t, page, "diff")
 		test := patched(t, patched(t, code[1]+code[2], diffs[0]), diffs[2])
 		name := regexp.MustCompile("`(fmt.Sprint.*)`").FindStringSubmatch(document(t, page))[1]
-		accepted := regexp.MustCompile(`zootest.Accept\("(.*?)"`).FindStringSubmatch(document(t, page))[1]
 		dir := moduleOf(t, strings.Replace(test, `fmt.Sprint("/open/task", round)`, name, 1))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "tasks.go"), []byte(patched(t, code[0], diffs[1])), 0o666))
-		passes(t, dir, accepted)
+		passes(t, dir)
 	})
 }
