@@ -47,6 +47,7 @@ func TestOnlyAFaultThatWasAskedForMustFire(t *testing.T) {
 		"added for servers":    {false, "disk-errors", fault.FailSync, fault.Cut, 3, vacuous},
 		"added, by strategy":   {false, "dense", fault.FailSync, fault.Cut, 3, vacuous},
 		"added for clients":    {false, "pauses", fault.Pause, fault.Cut, 3, vacuous},
+		"one miss of a mode":   {false, "clocks", fault.ClockFreeze, fault.Cut, 1, warned},
 		"added for the start":  {false, "startup-crashes", fault.Kill, fault.Cut, 3, vacuous},
 		"action":               {false, "action-in-outage", "action.reload", fault.Cut, 3, vacuous},
 		"hidden by a default":  {false, "", fault.Kill, fault.Kill, 9, warned},

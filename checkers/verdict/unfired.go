@@ -13,6 +13,10 @@ import (
 // request that is never made. A short hunt of slow runs plans most kinds only a few times.
 const fewPlanned = 5
 
+// leastMissed is how often a kind must miss even in the shortest hunt, if other faults have fired. One seed plans one or two
+// faults of a mode, which may well come after its program has ended.
+const leastMissed = 3
+
 // Faults is what the faults of a hunt did, by kind.
 type Faults struct {
 	Runs  int
@@ -33,9 +37,6 @@ type Unfired struct {
 	Asked   bool
 	Vacuous bool // the hunt cannot pass for it
 }
-
-// Blinds reports whether the user has asked for the fault, and it has missed too often for chance even in a short test.
-func (u Unfired) Blinds() bool { return u.Vacuous && u.Asked && u.Totals.Armed > fewPlanned }
 
 func (u Unfired) String() string {
 	switch t := u.Totals; {
@@ -65,7 +66,7 @@ func (f Faults) Unfired(alsoAsked ...fault.Kind) (all []Unfired) {
 			u.Totals, u.Asked = asked, true
 		}
 		// A default fault may have no target in this system. That makes a hunt vacuous only if no fault has one.
-		u.Vacuous = total.Fired == 0 && (f.beyondChance(asked.Armed) || !anyFired && f.beyondChance(total.Armed))
+		u.Vacuous = total.Fired == 0 && (asked.Armed >= leastMissed && f.beyondChance(asked.Armed) || !anyFired && f.beyondChance(total.Armed))
 		idle := u.Totals.Fired == 0 || u.Totals.Mattered == 0 && kind.IsOptional()
 		if u.Vacuous || u.Asked && idle || total.Fired == 0 && total.Armed > fewPlanned {
 			all = append(all, u)

@@ -4,8 +4,10 @@
 // shows the moments that it reaches. Further hunts put one or two misdeeds at moments of a single run, so that no other run
 // can make up for a wrong verdict. A puppet reports what it has really done by opening files, which the real kernel tells the test.
 //
-// Half of the new programs run at level 2 of strict, where their work can also fall silent. A silence that only some runs can
-// show happens in every run of a longer hunt.
+// No hunt sets how strict its verdict is, and each has one of three results: a pass, a finding or no verdict.
+//
+// Half of the new programs have routine work, which can also fall silent. A silence that only some runs can show happens in every run
+// of a longer hunt.
 //
 // The same front ends run tests with planted passwords, none of which may reach the output.
 //

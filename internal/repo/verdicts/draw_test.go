@@ -14,10 +14,10 @@ const mostClients = 3
 // program is a correct test.
 type program struct {
 	Script
-	number    int // from which it is drawn
-	seed      int // of its hunts
-	moreSeeds int // that follow it
-	strict    int // the level
+	number     int  // from which it is drawn
+	seed       int  // of its hunts
+	moreSeeds  int  // that follow it
+	hasRoutine bool // which can fall silent
 }
 
 // pick is uniform. The generators of rapid favor the first values, which would leave the last ones to few cases.
@@ -37,10 +37,10 @@ func (f *frontEnd) drawProgram(number int) program {
 		// Most users run only the first 20 seeds. The first of each 32 owns the observing runs.
 		block := 32 * rapid.IntRange(1, 1000).Draw(t, "block")
 		seed := pick(t, "seed", 1+number%20, block+1, block+2+number%31)
-		p := program{Script: f.drawScript(t), number: number, seed: seed, strict: pick(t, "strict", 0, 1)}
-		isOfLevel2 := *allAtLevel2 || f.onlyLevel2 || number >= 100 && number%2 == 0
-		if isOfLevel2 && !f.lacksModes {
-			f.raiseToLevel2(t, &p)
+		p := program{Script: f.drawScript(t), number: number, seed: seed}
+		pick(t, "spare", 0, 1) // the tests name programs by their numbers, so no draw may move
+		if *allWithRoutine || f.onlyRoutine || number >= 100 && number%2 == 0 {
+			addRoutine(t, &p)
 		}
 		return p
 	}).Example(number)
@@ -78,7 +78,7 @@ var rareMoments = []string{"in-outage", "after-outage", "recovered", "peer-left"
 // mostly in the same run.
 func (f *frontEnd) drawMisdeeds(p program, variant int, marks []string) []Misdeed {
 	return rapid.Custom(func(t *rapid.T) []Misdeed {
-		if p.strict == 2 && variant%3 != 1 {
+		if p.hasRoutine && variant%3 != 1 {
 			if silence := drawSilence(t, p.Script, marks); silence != nil {
 				return silence
 			}

@@ -29,8 +29,8 @@ type frontEnd struct {
 	kinds            []Kind
 	faults           []string
 	clients, servers []int
-	onlyLevel2       bool
-	lacksModes       bool // which fails any test at level 2
+	onlyRoutine      bool
+	hasExitCodes     bool // that tell a finding from no verdict
 	// prepare puts the puppet into a project, and returns the command that hunts each of the programs.
 	prepare func(t *testing.T, project string, programs []program) func(program) []string
 }
@@ -45,7 +45,7 @@ func inGo(tier string, faults []string) *frontEnd {
 		works:   []Work{Register, Register, Relay, Lock, Cache},
 		endings: []Ending{Early, Closes, Closes, LeavesOpen, Lingers},
 		kinds:   []Kind{Assertion, Assertion, Crash, Mistake, Hang, Invariant, Condition, TwoHolders},
-		faults:  faults, clients: []int{1, 2, 2, mostClients}, servers: []int{1, 3, 3, 3, 3, 5}, lacksModes: tier == "A",
+		faults:  faults, clients: []int{1, 2, 2, mostClients}, servers: []int{1, 3, 3, 3, 3, 5},
 		prepare: func(t *testing.T, _ string, _ []program) func(program) []string {
 			tool := "go"
 			if tier == "B" {
@@ -62,7 +62,7 @@ func inGo(tier string, faults []string) *frontEnd {
 // goAsProcesses is the puppet in Go with the setting processes. TwoHolders needs memory that all puppets share.
 func goAsProcesses() *frontEnd {
 	f := inGo("A", allFaults)
-	f.kinds, f.lacksModes = slices.DeleteFunc(f.kinds, func(k Kind) bool { return k == TwoHolders }), false
+	f.kinds = slices.DeleteFunc(f.kinds, func(k Kind) bool { return k == TwoHolders })
 	prepare := f.prepare
 	f.prepare = func(t *testing.T, project string, programs []program) func(program) []string {
 		realproc.Need(t)

@@ -21,10 +21,9 @@ type hidingPlace struct {
 	name    string
 	seed    int // the first to try; later ones are tried if it does not reach the moment
 	givesUp GivingUp
-	strict  int
 	kind    Kind
 	at      string // a moment and a client
-	fails   bool   // a warning is not enough
+	fails   bool   // a note is not enough
 }
 
 func TestNothingHidesInGo(t *testing.T) {
@@ -34,7 +33,7 @@ func TestNothingHidesInGo(t *testing.T) {
 		{name: "an_observing_run", seed: 2, kind: Assertion, at: "end.1"},
 		{name: "a_mistake_after_a_quiet_end", seed: 2, kind: Mistake, at: "peer-left"},
 		{name: "an_assertion_after_a_quiet_end", seed: 2, kind: Assertion, at: "peer-left"},
-		{name: "a_long_outage", seed: 10, kind: Assertion, at: "in-outage.1", strict: 1},
+		{name: "a_long_outage", seed: 10, kind: Assertion, at: "in-outage.1"},
 		{name: "the_assertion_of_one_who_gives_up", seed: 10, kind: Assertion, at: "recovered.2", givesUp: Reports, fails: true},
 		{name: "the_panic_of_one_who_gives_up", seed: 10, kind: TwoHolders, at: "in-outage.2", givesUp: Crashes, fails: true},
 	} {
@@ -55,7 +54,7 @@ func TestNothingHidesBehindSIGTERM(t *testing.T) {
 func (place hidingPlace) check(t *testing.T, site *project, clients int) {
 	script := Script{Work: Register, Ending: Closes, GivesUp: cmp.Or(place.givesUp, Never), Session: 4, Rounds: 6, Clients: clients}
 	for seed := place.seed; seed < place.seed+40 && !t.Failed(); seed++ {
-		p := program{Script: script, seed: seed, strict: place.strict}
+		p := program{Script: script, seed: seed}
 		reached := site.check(t, p).truth
 		i := slices.IndexFunc(reached, func(mark string) bool { return strings.HasPrefix(mark, place.at+".") })
 		if i >= 0 && (script.GivesUp == Never || reached.has(GaveUp)) {
@@ -63,7 +62,7 @@ func (place hidingPlace) check(t *testing.T, site *project, clients int) {
 			p.Misdeeds = []Misdeed{{place.kind, reached[i]}}
 			h := site.check(t, p)
 			require.Contains(t, h.truth, place.kind.Done())
-			require.False(t, place.fails && h.passed, "the test passes:\n%s", h.output)
+			require.False(t, place.fails && h.result() != finding, "the test has no finding:\n%s", h.output)
 			return
 		}
 	}

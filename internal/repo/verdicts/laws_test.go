@@ -41,54 +41,75 @@ var traces = map[Kind]trace{
 // hunt is what a user has seen of a test, and what has really happened in it.
 type hunt struct {
 	program
-	passed bool
-	output string
-	truth  truth
+	code         int
+	hasExitCodes bool // otherwise only 0 has a meaning
+	output       string
+	truth        truth
+}
+
+type result int
+
+const (
+	pass result = iota // these three are the exit codes of the command
+	finding
+	noVerdict
+	unexplained
+)
+
+// result goes by the words of a failure, as the user of a test framework must.
+func (h hunt) result() result {
+	switch {
+	case h.code == 0:
+		return pass
+	case h.says(`\[(bug|misuse|limitation)\]`):
+		return finding
+	case h.says(`(?i)no verdict`):
+		return noVerdict
+	}
+	return unexplained
 }
 
 type law string
 
 const (
-	noFalseFinding   law = "a correct program passes"
-	nothingUnsaid    law = "a pass quotes each failure, or names its excuse"
-	mistakesFail     law = "nothing excuses a programming error"
-	safetyFails      law = "only a loss of data excuses a violation of safety"
-	strictNeedsProof law = "under strict, only a harmless misdeed passes"
-	failuresSayWhy   law = "a test that fails has a finding"
-	noSilence        law = "at level 2, nothing stops in silence"
+	noFalseFinding law = "a correct program has no finding"
+	goodTestsCount law = "a test that looks at what it declares has a verdict"
+	threeResults   law = "a test that fails has a finding or says no verdict, and its exit code agrees"
+	nothingUnsaid  law = "a test without a finding quotes each failure, or names its excuse"
+	mistakesFail   law = "nothing excuses a programming error"
+	safetyFails    law = "only a loss of data excuses a violation of safety"
+	misdeedsFail   law = "a misdeed is a finding, unless it may be harmless or follow from a fault"
+	noSilence      law = "nothing stops in silence"
 )
 
-// brokenLaw returns "" if the verdict is right.
+// brokenLaw returns "" if the verdict is right. A finding outranks no verdict, so that must keep the laws of a pass too.
 func (h hunt) brokenLaw() law {
-	if !h.passed {
-		return h.brokenByFailure()
+	guilty := slices.ContainsFunc(h.Misdeeds, func(m Misdeed) bool { return h.truth.has(m.Kind.Began()) && !h.accepts(m.Kind) })
+	switch r := h.result(); {
+	case r == unexplained, h.hasExitCodes && h.code != int(r):
+		return threeResults
+	case r == finding && !guilty:
+		return noFalseFinding
+	case r == finding:
+		return ""
+	case r == noVerdict && !guilty && !h.says(nothingToCheck):
+		return goodTestsCount
 	}
 	for _, m := range h.Misdeeds {
-		if broken := h.brokenByPass(m.Kind); broken != "" {
+		if broken := h.brokenWithoutFinding(m.Kind); broken != "" {
 			return broken
 		}
 	}
 	return ""
 }
 
-func (h hunt) brokenByFailure() law {
-	guilty := slices.ContainsFunc(h.Misdeeds, func(m Misdeed) bool { return h.truth.has(m.Kind.Began()) && !h.accepts(m.Kind) })
-	switch {
-	case !guilty && h.says(`1 run proves nothing`): // the faults of a single seed can leave nothing to check
-		return ""
-	case guilty && h.says(`a control run.* broke`): // no plan replays that run, so it gives a warning
-		return ""
-	case !h.says(`\[(bug|misuse|limitation)\]`):
-		return failuresSayWhy
-	case guilty, h.strict == 1 && h.truth.has(GaveUp) && h.says(`strict \(gave-up\)`):
-		return ""
-	case h.strict == 2 && h.truth.has(GaveUp): // that is a silence too
-		return ""
-	}
-	return noFalseFinding
-}
+// nothingToCheck is how a hunt says that the faults of its only seed have left that.
+const nothingToCheck = `1 run proves nothing`
 
-func (h hunt) brokenByPass(k Kind) law {
+// doubts are the kinds of notes about a failure that may only follow from a long outage, or from the end of a run.
+const doubts = `gave-up|failure-in-doubt`
+
+func (h hunt) brokenWithoutFinding(k Kind) law {
 	if slices.Contains(Silences, k) {
 		return h.brokenBySilence(k)
 	}
@@ -102,12 +123,10 @@ func (h hunt) brokenByPass(k Kind) law {
 		return mistakesFail
 	case k == Invariant, k == TwoHolders && !h.Has("data-loss"):
 		return safetyFails
-	case h.strict == 1 && h.says(`a control run.* broke`): // level 1 gains no cases, and earlier releases made no such run
+	case excused && h.mayBeHarmless(k), quoted && h.says(doubts):
 		return ""
-	case h.strict > 0 && !(excused && h.mayBeHarmless(k)):
-		return strictNeedsProof
 	}
-	return ""
+	return misdeedsFail
 }
 
 func (h hunt) brokenBySilence(k Kind) law {
@@ -139,28 +158,31 @@ func (h hunt) lists(word string, k Kind) bool {
 func TestEachLawTellsWrongVerdictsFromRightOnes(t *testing.T) {
 	for name, c := range map[string]struct {
 		done   Kind
-		passed bool
-		strict int
+		code   int
 		output string
 		broken law
 	}{
-		"a pass":               {passed: true},
-		"a finding":            {done: Crash, output: "rule process-crash [bug]"},
-		"a doubt":              {done: Assertion, passed: true, output: "warning: the total is wrong"},
-		"a proof":              {done: Condition, passed: true, strict: 1, output: "Excused: eventually"},
-		"a false finding":      {output: "rule S2-no-early-end [bug]", broken: noFalseFinding},
-		"no verdict":           {done: Crash, output: "no run has tested anything", broken: failuresSayWhy},
-		"silence":              {done: Condition, passed: true, output: "Checked: eventually", broken: nothingUnsaid},
-		"another failure":      {done: Assertion, passed: true, output: "warning: test-failed: no server", broken: nothingUnsaid},
-		"a doubted mistake":    {done: Mistake, passed: true, output: "warning: nil map", broken: mistakesFail},
-		"a doubted overlap":    {done: TwoHolders, passed: true, output: "warning: ME-belief", broken: safetyFails},
-		"a strict doubt":       {done: Assertion, passed: true, strict: 1, output: "warning: the total is wrong", broken: strictNeedsProof},
-		"a proof that is none": {done: Assertion, passed: true, strict: 1, output: "Excused: test-failed", broken: strictNeedsProof},
-		"a silence":            {done: NeverReturns, passed: true, strict: 2, output: "Excused: 3 failed calls", broken: noSilence},
-		"an excused stall":     {done: Ghost, passed: true, strict: 2, output: "Excused: 1 violation of view-converges"},
-		"one silent run":       {done: FallsSilent, passed: true, strict: 2},
+		"a pass":               {},
+		"a finding":            {done: Crash, code: 1, output: "rule process-crash [bug]"},
+		"a doubt":              {done: Assertion, output: "gave-up: the total is wrong"},
+		"a proof":              {done: Condition, output: "Excused: eventually"},
+		"nothing to check":     {code: 2, output: "no verdict: " + nothingToCheck},
+		"a false finding":      {code: 1, output: "rule S2-no-early-end [bug]", broken: noFalseFinding},
+		"a needless refusal":   {code: 2, output: "no verdict: lock-unshared", broken: goodTestsCount},
+		"a hidden finding":     {done: Crash, code: 2, output: "no verdict: lock-unshared", broken: nothingUnsaid},
+		"a fourth result":      {done: Crash, code: 1, output: "no run has tested anything", broken: threeResults},
+		"a wrong code":         {done: Crash, code: 2, output: "rule process-crash [bug]", broken: threeResults},
+		"silence":              {done: Condition, output: "Checked: eventually", broken: nothingUnsaid},
+		"another failure":      {done: Assertion, output: "gave-up: test-failed: no server", broken: nothingUnsaid},
+		"a doubted mistake":    {done: Mistake, output: "gave-up: nil map", broken: mistakesFail},
+		"a doubted overlap":    {done: TwoHolders, output: "gave-up: ME-belief", broken: safetyFails},
+		"a mere note":          {done: Thread, output: "optional-rule: the audit has failed", broken: misdeedsFail},
+		"a proof that is none": {done: Assertion, output: "Excused: test-failed", broken: misdeedsFail},
+		"a silence":            {done: NeverReturns, output: "Excused: 3 failed calls", broken: noSilence},
+		"an excused stall":     {done: Ghost, output: "Excused: 1 violation of view-converges"},
+		"one silent run":       {done: FallsSilent},
 	} {
-		h := hunt{program: program{strict: c.strict}, passed: c.passed, output: c.output}
+		h := hunt{code: c.code, hasExitCodes: true, output: c.output}
 		if c.done != "" {
 			h.Misdeeds, h.truth = []Misdeed{{Kind: c.done}}, truth{c.done.Began(), c.done.Done()}
 		}

@@ -19,7 +19,7 @@ type Script struct {
 	// Condition says that it states that it is eventually done. Invariant says that the test forbids the node /forbidden.
 	Condition, Invariant, AcceptsInvariant bool
 
-	// These are only for level 2 of strict.
+	// These are only for a puppet with routine work.
 	Chore    Chore
 	BacksOff bool // after a failure it puts off its chore, for up to 20 s
 	Refuses  bool // it serves a steady load for a second, and logs an error for each such request after its next failure
@@ -109,7 +109,7 @@ const (
 	FallsSilent  Kind = "falls-silent"  // it drops a chore that it has not declared
 )
 
-// Silences are the misdeeds after which something just stops. They fail only at level 2 of strict.
+// Silences are the misdeeds after which something just stops.
 var Silences = []Kind{LoopEnds, NeverReturns, Quits, Starves, Ghost, FallsSilent}
 
 // Moments are the situations that puppets report, each once in an incarnation.

@@ -13,7 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
-var allAtLevel2 = flag.Bool("level2", false, "hunt all programs at level 2 of strict, and not only those with even numbers from 100")
+var allWithRoutine = flag.Bool("routine", false, "give all programs routine work, and not only those with even numbers from 100")
 
 const (
 	// silentSeeds is how many seeds a misdeed of every run is hunted with.
@@ -29,15 +29,15 @@ func needsManyRuns(k Kind) bool { return k == FallsSilent || k == Starves || k =
 func TestSilencesInGo(t *testing.T) {
 	slowtest.Rebuilds(t)
 	f := inGo("B", allFaults)
-	f.onlyLevel2 = true
+	f.onlyRoutine = true
 	const failsInAControlRun, relapsesLate, quitsWhilePeersStay, losesItsLastReply = 7400720, 7400603, 7200418, 7200050
 	f.checkVariants(t, []int{102, 103, 117, 121, 125, failsInAControlRun, relapsesLate, quitsWhilePeersStay, losesItsLastReply}, 1)
 }
 
-// raiseToLevel2 gives a program the work that silences need, and the correct behavior that looks like them.
-func (f *frontEnd) raiseToLevel2(t *rapid.T, p *program) {
-	p.strict = 2
-	p.Work = pick(t, "work at level 2", p.Work, p.Work, Lock, Roster, Admitted)
+// addRoutine gives a program the work that silences need, and the correct behavior that looks like them.
+func addRoutine(t *rapid.T, p *program) {
+	p.hasRoutine = true
+	p.Work = pick(t, "routine work", p.Work, p.Work, Lock, Roster, Admitted)
 	p.Chore = pick(t, "chore", NoChore, Attempted, Attempted, Undeclared)
 	p.BacksOff, p.Refuses = pick(t, "backs off", false, true), pick(t, "refuses", false, false, true)
 	if p.Work == Lock || p.Work == Roster || p.Work == Admitted {

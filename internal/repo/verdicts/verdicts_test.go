@@ -43,14 +43,15 @@ func TestMain(m *testing.M) {
 
 func TestVerdictsInTierA(t *testing.T) {
 	slowtest.LongOnly(t, "its runs can differ from one time to the next")
-	inGo("A", tierAFaults).check(t, numbers(t, "1..8", 60))
+	inGo("A", tierAFaults).check(t, numbers(t, "1..8", 200))
 }
 
 func TestVerdictsInTierB(t *testing.T) {
 	slowtest.Rebuilds(t)
 	const acquiresOnlyInFurtherRuns, failsOnlyInAControlRun, crashesAtAGoodbye = "284633057", "95925787", "95925957"
-	usual := strings.Join([]string{"1..8", acquiresOnlyInFurtherRuns, failsOnlyInAControlRun, crashesAtAGoodbye}, ",")
-	inGo("B", allFaults).check(t, numbers(t, usual, 220))
+	const panicsOnlyInAControlRun = "900338159"
+	usual := strings.Join([]string{"1..8", acquiresOnlyInFurtherRuns, failsOnlyInAControlRun, crashesAtAGoodbye, panicsOnlyInAControlRun}, ",")
+	inGo("B", allFaults).check(t, numbers(t, usual, 800))
 }
 
 func TestVerdictsOfGoProcesses(t *testing.T) {
@@ -60,19 +61,21 @@ func TestVerdictsOfGoProcesses(t *testing.T) {
 
 func TestVerdictsOfTheCommand(t *testing.T) {
 	slowtest.EndToEnd(t)
-	const failsLikeItsThread = "206209713"
-	withProcesses(prepareCommand, Killed, ExitCode).check(t, numbers(t, "1,"+failsLikeItsThread, 10))
+	const failsLikeItsThread, endsBeforeItsFault = "206209713", "235941719"
+	f := withProcesses(prepareCommand, Killed, ExitCode)
+	f.hasExitCodes = true
+	f.check(t, numbers(t, "1,"+failsLikeItsThread+","+endsBeforeItsFault, 40))
 }
 
 func TestVerdictsInPytest(t *testing.T) {
 	slowtest.EndToEnd(t)
 	const crashesAfterItsPeerGaveUp = "997207977"
-	withProcesses(preparePytest, Killed).check(t, numbers(t, "2,"+crashesAfterItsPeerGaveUp, 8))
+	withProcesses(preparePytest, Killed).check(t, numbers(t, "2,"+crashesAfterItsPeerGaveUp, 40))
 }
 
 func TestVerdictsInJUnit(t *testing.T) {
 	slowtest.LongOnly(t, "it compiles the library, and trains a class-data archive")
-	withProcesses(prepareJUnit).check(t, numbers(t, "3", 6))
+	withProcesses(prepareJUnit).check(t, numbers(t, "3", 20))
 }
 
 // numbers returns those of the programs to hunt: the usual ones, a count of new ones, or the chosen ones.
@@ -98,18 +101,19 @@ func numbers(t *testing.T, usual string, count int) (all []int) {
 
 // project is where the hunts of one front end run, one after the other.
 type project struct {
-	dir     string
-	witness witness
-	command func(program) []string
+	dir          string
+	witness      witness
+	command      func(program) []string
+	hasExitCodes bool
 
-	hunts, committed, passedAnyway, wrong int
-	certain                               map[Kind]int // the hunts with a certain misdeed, by their first
-	cpu                                   time.Duration
+	hunts, committed, passedAnyway, withoutVerdict, wrong int
+	certain                                               map[Kind]int // the hunts with a certain misdeed, by their first
+	cpu                                                   time.Duration
 }
 
 func (f *frontEnd) newProject(t *testing.T, programs []program) *project {
 	dir := t.TempDir()
-	return &project{dir: dir, command: f.prepare(t, dir, programs), witness: newWitness(t), certain: map[Kind]int{}}
+	return &project{dir: dir, command: f.prepare(t, dir, programs), hasExitCodes: f.hasExitCodes, witness: newWitness(t), certain: map[Kind]int{}}
 }
 
 func (f *frontEnd) check(t *testing.T, numbers []int) { f.checkVariants(t, numbers, *variants) }
@@ -122,7 +126,7 @@ func (f *frontEnd) checkVariants(t *testing.T, numbers []int, variants int) {
 	site := f.newProject(t, programs)
 	for _, p := range programs {
 		correct := site.check(t, p)
-		if !correct.passed {
+		if correct.result() != pass {
 			continue
 		}
 		require.NotEmpty(t, correct.truth.marks(), "program %d has reported nothing:\n%s", p.number, correct.output)
@@ -131,8 +135,8 @@ func (f *frontEnd) checkVariants(t *testing.T, numbers []int, variants int) {
 			site.check(t, p)
 		}
 	}
-	t.Logf("%d of %d verdicts are wrong; %d hunts had a certain misdeed, and %d of those passed; %.0f CPU s",
-		site.wrong, site.hunts, site.committed, site.passedAnyway, site.cpu.Seconds())
+	t.Logf("%d of %d verdicts are wrong; %d hunts had a certain misdeed, and %d of those passed; %d had no verdict; %.0f CPU s",
+		site.wrong, site.hunts, site.committed, site.passedAnyway, site.withoutVerdict, site.cpu.Seconds())
 	t.Log("certain misdeeds:", site.certain)
 	require.Positive(t, site.committed, "no puppet has committed its misdeed")
 }
@@ -140,6 +144,9 @@ func (f *frontEnd) checkVariants(t *testing.T, numbers []int, variants int) {
 func (site *project) check(t *testing.T, p program) hunt {
 	h := site.hunt(t, p)
 	site.hunts++
+	if h.result() == noVerdict {
+		site.withoutVerdict++
+	}
 	for kind := range traces {
 		isScripted := slices.ContainsFunc(p.Misdeeds, func(m Misdeed) bool { return m.Kind == kind })
 		require.True(t, isScripted || !h.truth.has(kind.Began()), "the witness has seen %q, which no puppet can have reported", kind.Began())
@@ -147,14 +154,14 @@ func (site *project) check(t *testing.T, p program) hunt {
 	if slices.ContainsFunc(p.Misdeeds, func(m Misdeed) bool { return h.truth.isCertain(m.Kind) }) {
 		site.committed++
 		site.certain[p.Misdeeds[0].Kind]++
-		if h.passed {
+		if h.result() == pass {
 			site.passedAnyway++
 		}
 	}
 	details := fmt.Sprintf("%+v\ntruth: %v\n%s", p, h.truth, h.output)
 	if broken := h.brokenLaw(); broken != "" {
 		site.wrong++
-		repeat := fmt.Sprintf("make verdicts VERDICTS='-run %s -programs %d -variants %d -level2=%t'", t.Name(), p.number, *variants, *allAtLevel2)
+		repeat := fmt.Sprintf("make verdicts VERDICTS='-run %s -programs %d -variants %d -routine=%t'", t.Name(), p.number, *variants, *allWithRoutine)
 		t.Errorf("broken law: %s\nrepeat: %s\n%s", broken, repeat, details)
 	} else if *showAll {
 		t.Log(details)
@@ -174,12 +181,11 @@ func (site *project) hunt(t *testing.T, p program) hunt {
 	c := exec.CommandContext(ctx, words[0], words[1:]...)
 	c.Dir = site.dir
 	c.Env = append(c.Environ(), "PUPPET="+string(script), "PUPPET_TRUTH="+site.witness.dir, "ZOOBREAK_NO_NEIGHBORS=1")
-	c.Env = append(c.Env, fmt.Sprint("ZOOBREAK_STRICT=", p.strict))
 	if p.Stays {
 		c.Env = append(c.Env, "ZOOBREAK_WITHOUT=quietend")
 	}
 	output, err := c.CombinedOutput()
 	require.NotNil(t, c.ProcessState, "%v", err)
 	site.cpu += c.ProcessState.UserTime() + c.ProcessState.SystemTime()
-	return hunt{program: p, passed: err == nil, output: string(output), truth: site.witness.take(t)}
+	return hunt{program: p, code: c.ProcessState.ExitCode(), hasExitCodes: site.hasExitCodes, output: string(output), truth: site.witness.take(t)}
 }

@@ -43,7 +43,6 @@ func options(s verdicts.Script) (all []zootest.Option) {
 	add(s.LongestOutage > 0, zootest.LongestOutage(seconds(s.LongestOutage)))
 	add(s.Work == verdicts.Cache, zootest.Writes("/config"))
 	add(s.Work == verdicts.Lock, zootest.Accept("ME-belief [limitation]", "any holder can lose its session"))
-	add(s.Has("thorough"), zootest.Accept("slow-failover", "the library waits ten timeouts for a handshake"))
 	add(s.AcceptsInvariant, zootest.Accept("always: allowed", "it must hide nothing else"))
 	add(s.Invariant, zootest.Always("allowed", func(t *zootest.Tree) error {
 		if t.Get("/").Exists() && t.Get("/forbidden").Exists() { // one that reads only missing nodes gets a warning
