@@ -83,6 +83,8 @@ type Guest struct {
 	// Computed is set in a Spinning fact if the thread has done little but read the clock, and was not told to stop meanwhile.
 	// It is how long that lasted.
 	Computed time.Duration `json:"computed,omitempty"`
+	// Timed is set in a Spinning fact if the thread has kept reading the clock, and has neither polled nor printed much.
+	Timed bool `json:"timed,omitempty"`
 	// Patience is set in a Census if programs must return. It is how long all of them may be without progress.
 	Patience time.Duration `json:"patience,omitempty"`
 	// Notice is set in a Census. It is how long a connected client may still lead after it was deposed.

@@ -61,6 +61,8 @@ type ProcessFailure struct {
 	Away *recorded.Absence `json:"away,omitempty"`
 	// ByPolicy says that a fault explains the exit, and that the server's restart policy is meant to handle it.
 	ByPolicy bool `json:"by_policy,omitempty"`
+	// Lost is set if a client has exited with an error code and no trace, because it had lost ZooKeeper.
+	Lost *recorded.Loss `json:"lost,omitempty"`
 	// After is set if the program was being stopped when it failed, and had not promised to end well.
 	After recorded.Circumstance `json:"after,omitempty"`
 	// Further says that the same test has another failure, which names it.

@@ -11,7 +11,7 @@ import (
 
 // Questions are what one run of real processes cannot decide about itself. Each has a Control, which answers it with more runs.
 type Questions struct {
-	// Tasks are the places of the Java tasks that have run and do nothing but throw. HasFaults says that a fault may be why.
+	// Tasks are the exceptions in threads that are excused unless they need faults. HasFaults says that a fault may be why.
 	Tasks     []string `json:"tasks,omitempty"`
 	HasFaults bool     `json:"has_faults,omitempty"`
 	// Cache is set if a run that passes has read a file that may contain a real time.
@@ -25,7 +25,8 @@ func (b *binding) questionsOf(log *history.Log, v Variation) (q Questions) {
 	if !b.kind.commands || b.kind.guests.HasInProcess() {
 		return q
 	}
-	q.Tasks, q.HasFaults = excusedTasks(log, v.Provoked), len(b.plan.Faults) > 0
+	excusesThreads := b.plan.hasNoService() && !b.scenario.Settings.AllChecks
+	q.Tasks, q.HasFaults = excusedTasks(log, v.Provoked, excusesThreads), len(b.plan.Faults) > 0
 	q.Logged = runchecks.LoggedErrors(log)
 	return q
 }
@@ -33,7 +34,7 @@ func (b *binding) questionsOf(log *history.Log, v Variation) (q Questions) {
 // Variation is how a control run differs from the run of its plan.
 type Variation struct {
 	WithoutFaults bool `json:"without_faults,omitempty"`
-	// Provoked are the places of throwing tasks that the history does not excuse.
+	// Provoked are those of Questions.Tasks that the history does not excuse.
 	Provoked []string `json:"provoked,omitempty"`
 	// Checkout, if set, replaces that of the plan.
 	Checkout *recorded.Checkout `json:"checkout,omitempty"`

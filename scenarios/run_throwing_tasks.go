@@ -4,13 +4,15 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // A Java task that only throws an AssertionError may test how its pool survives that. It may also be a callback that must
-// never run. The first kind runs without faults too.
+// never run. The first kind runs without faults too. Likewise, an existing test may let a thread die on purpose, or in its
+// teardown, and passes all the same outside the simulator.
 
-// ControlTasks asks whether such a task has run only because of the faults. If so, it runs the plan again with a history that
-// does not excuse the task. So a later check of that history needs no control run.
+// ControlTasks asks whether such an exception needs the faults. If so, it runs the plan again with a history that
+// does not excuse it. So a later check of that history needs no control run.
 func ControlTasks(first RunResult, rerun Rerun) (RunResult, error) {
 	if len(first.Questions.Tasks) == 0 || !first.Questions.HasFaults {
 		return first, nil
@@ -19,7 +21,7 @@ func ControlTasks(first RunResult, rerun Rerun) (RunResult, error) {
 	if err != nil || !control.isComplete() {
 		return first, err
 	}
-	isUsual := func(place string) bool { return slices.Contains(control.Questions.Tasks, place) }
+	isUsual := func(name string) bool { return slices.Contains(control.Questions.Tasks, name) }
 	v := first.Variation
 	v.Provoked = slices.DeleteFunc(slices.Clone(first.Questions.Tasks), isUsual)
 	if len(v.Provoked) == 0 {
@@ -37,14 +39,23 @@ func (a RunResult) isComplete() bool {
 	return a.Outcome.History != nil && a.Outcome.History.End.Complete()
 }
 
-// excusedTasks withdraws the excuse of the provoked tasks in a history, and returns the places of the others.
-func excusedTasks(log *history.Log, provoked []string) (places []string) {
-	for i := range log.End.BackgroundCrashes {
-		c := &log.End.BackgroundCrashes[i]
-		c.OnPurpose = c.OnPurpose && !slices.Contains(provoked, c.Failure.Place)
-		if c.OnPurpose {
-			places = append(places, c.Failure.Place)
+// excusedTasks marks those exceptions in a history that are not known to be provoked, and returns their names.
+func excusedTasks(log *history.Log, provoked []string, excusesThreads bool) (names []string) {
+	mark := func(c *recorded.BackgroundCrash) {
+		name := c.Failure.Exception + " in " + c.Failure.Place
+		isProvoked := slices.Contains(provoked, name)
+		c.OnPurpose, c.Usual = c.OnPurpose && !isProvoked, excusesThreads && c.Command == "" && !isProvoked
+		if c.OnPurpose || c.Usual {
+			names = append(names, name)
 		}
 	}
-	return places
+	for i := range log.End.BackgroundCrashes {
+		mark(&log.End.BackgroundCrashes[i])
+	}
+	for i := range log.End.ProvokedCrashes {
+		if c := &log.End.ProvokedCrashes[i]; c.Part != "" && c.Part != recorded.MainThread && c.Part != recorded.TestBody {
+			mark(&c.BackgroundCrash)
+		}
+	}
+	return names
 }

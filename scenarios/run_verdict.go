@@ -52,7 +52,7 @@ func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	run.Seed, run.Strict, run.KnownDefects = p.Seed, s.Settings.Strict, s.Settings.KnownDefects
 	run.Checkers, run.NeedData = set.All(), set.needData
 	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands || s.HasGoProcesses()
-	run.Tests = set.testClients()
+	run.Tests, run.StatesOutage = set.testClients(), s.Settings.LongestOutage > 0
 	run.Beyond, run.Lasting = p.Beyond, len(p.Lasting) > 0
 	run.BrokenChecker = s.brokenSource() != nil
 	run.ReusedVersion, run.NarrowWindow = set.byReusedVersion(log), set.byNarrowWindow()

@@ -127,3 +127,12 @@ func (l *lodger) pauseFor(o order) (lift func(), ok bool) {
 		}
 	}, true
 }
+
+// EndClient ends the process of a lodged client whose program has exited, so that RestartClient can start it again.
+func (w *World) EndClient(client int) {
+	m := w.clients[client-1]
+	m.tenant.(*lodger).stop(history.Exited, m.Host.Kill)
+}
+
+// RestartClient does nothing if the client runs, or its machine has no power.
+func (w *World) RestartClient(client int) { w.clients[client-1].tenant.Start() }

@@ -29,6 +29,9 @@ type failure struct {
 	exit    string // as in history.ProcessFailure
 	after   recorded.Circumstance
 	part    recorded.ProgramPart
+	lost    *recorded.Loss // as in history.ProcessFailure
+	// usual says that it is the exception of a thread which a test has without faults too, and may well intend.
+	usual bool
 	// ofTest says that a test framework has reported it, and further that the test has another failure.
 	ofTest, further bool
 }
@@ -78,6 +81,7 @@ func goFailure(fact *history.Fact, f outcome.Finding) *failure {
 func (j *judge) processFailure(fact *history.Fact) *failure {
 	f := fact.Guest.Failure
 	x := &failure{process: fact.Client, at: fact.At, endedAt: fact.At, exit: f.Exit, after: f.After, ofTest: f.Test != nil, further: f.Further}
+	x.lost = f.Lost
 	if f.Kind != history.Crashed {
 		x.chain, x.invariant = frames.Chain{{Text: f.Message}}, f.Kind != history.DeclaredFailure
 		return x
@@ -104,7 +108,7 @@ func (j *judge) processFailure(fact *history.Fact) *failure {
 // crashFailure is that of a thread or a child process.
 func (j *judge) crashFailure(c recorded.BackgroundCrash) failure {
 	lines := j.linesBetween(c.Client, c.At.Add(-shutdownTime), c.At)
-	return failure{process: c.Client, at: c.At, endedAt: c.At, exit: c.Failure.Exit, chain: withCauses(c.Failure.Message, lines)}
+	return failure{process: c.Client, at: c.At, endedAt: c.At, exit: c.Failure.Exit, chain: withCauses(c.Failure.Message, lines), usual: c.Usual || c.OnPurpose}
 }
 
 var (

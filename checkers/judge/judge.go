@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
@@ -28,6 +27,8 @@ type Run struct {
 	NeedData []string
 
 	Faults []Fault // those at which a program may give up, in the order in which they began
+	// StatesOutage says that the test has set the longest outage that its programs must survive.
+	StatesOutage bool
 	// InGo says that the programs are Go functions, which commonly return on an error without a word.
 	InGo bool
 	// Tests are the clients that run a test of a framework, through one of our libraries.
@@ -61,7 +62,6 @@ type judge struct {
 func Decide(log *history.Log, out *outcome.Outcome, run Run) {
 	j := &judge{run: run}
 	j.collect(log, out)
-	j.requireThreadAssertions(out)
 	j.findQuitters()
 	for _, e := range j.entries {
 		j.rule(e)
@@ -106,14 +106,16 @@ func (j *judge) keepStanding(c *outcome.Check, i int) {
 	if len(c.Findings) == 0 {
 		return
 	}
-	kept, vacuous := []outcome.Finding{}, ""
+	kept, open := []outcome.Finding{}, decision{}
 	for _, e := range j.entries {
 		switch {
 		case e.check != i:
 		case e.ruling == recorded.Stands:
 			kept = addOccurrence(kept, e)
 		case e.ruling == recorded.Undecided:
-			vacuous = cmp.Or(vacuous, e.reason)
+			if open.reason == "" {
+				open = e.decision
+			}
 		default:
 			c.Excused = recorded.AddExcused(c.Excused, e.example())
 		}
@@ -121,8 +123,8 @@ func (j *judge) keepStanding(c *outcome.Check, i int) {
 	c.Findings = kept
 	switch {
 	case len(kept) > 0:
-	case vacuous != "":
-		c.Verdict, c.Reason = outcome.Vacuous, vacuous
+	case open.reason != "":
+		c.Verdict, c.Reason = open.verdict, open.reason
 	default:
 		c.Examined = max(c.Examined, 1)
 		c.Settle()

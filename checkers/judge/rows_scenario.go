@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/optional"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -18,7 +19,9 @@ func (d decision) onlyIf(evidence bool) decision {
 	return decision{}
 }
 
-func undecided(reason string) decision { return decision{ruling: recorded.Undecided, reason: reason} }
+func undecided(reason string) decision {
+	return decision{ruling: recorded.Undecided, reason: reason, verdict: outcome.Vacuous}
+}
 
 // brokenChecker covers the whole run, because the breakdown may have changed how long that lasted.
 func (j *judge) brokenChecker(*entry) decision {

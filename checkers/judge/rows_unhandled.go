@@ -26,6 +26,18 @@ func (j *judge) libraryCatches(e *entry) decision {
 	}))
 }
 
+// usualException covers a thread of an existing test that dies without faults too, and a task that does nothing but throw.
+// Such tests pass outside the simulator. An assertion of the test's own still fails it.
+func (j *judge) usualException(e *entry) decision {
+	if e.failure == nil || !e.failure.usual || j.isThreadAssertion(e) || j.run.Expected.has(e.Finding) {
+		return decision{}
+	}
+	return decision{ruling: recorded.Doubted, warning: history.Warning{
+		Kind: history.OptionalRuleBroken, Rule: e.Rule, Subject: e.Signature, Message: "also without faults, " + e.Message,
+		Remedy: "if the test does not intend that, fix its cause",
+	}}
+}
+
 // unhandled covers an exception that has ended a part of a program which went on. The program may not have needed that part.
 func (j *judge) unhandled(e *entry) decision {
 	if e.failure == nil || e.failure.part == "" {

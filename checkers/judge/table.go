@@ -28,8 +28,9 @@ type decision struct {
 	ruling  recorded.Ruling
 	warning history.Warning // of a doubt
 	// proven makes a finding of a doubt, whatever the kind of its warning. That kind's name still accepts it.
-	proven bool
-	reason string // why it is undecided
+	proven  bool
+	reason  string          // why it is undecided
+	verdict outcome.Verdict // of its check then
 }
 
 var harmless = decision{ruling: recorded.Harmless}
@@ -67,11 +68,14 @@ var table = []row{
 	{"library-catches", ownCheck, (*judge).libraryCatches, "in a callback that had lost its connection"},
 	{"cut-short", ownCheck, (*judge).cutShort, "in a run that ended early"},
 
+	{"usual-exception", anyKind, (*judge).usualException, "in a thread, also without faults"},
 	{"unhandled", anyKind, (*judge).unhandled, "in a part of a program that went on"},
 	{"optional-rule", anyKind, (*judge).optionalRule, "of a rule that the test has not asked for"},
-	{"computation", anyKind, (*judge).computation, "by a loop that has ended by itself"},
+	{"computation", anyKind, (*judge).computation, "by a search with a time budget"},
 	{"logged-only", safetyOrProgress, (*judge).loggedOnly, "by what a process has only logged"},
 	{"stalled-anyway", progress, (*judge).stalledAnyway, "in a run in which another rule reports a stall"},
+	{"restarted", ownCheck, (*judge).restarted, "by a client that had lost ZooKeeper, and was restarted"},
+	{"not-restarted", checkOrProgress, (*judge).notRestarted, "after a client had lost ZooKeeper, and ended for good"},
 	{"gave-up", checkOrProgress, (*judge).gaveUp, "after a program may have given up"},
 	{"failed-before", ownCheck, (*judge).failedBefore, "after the same program had failed already"},
 	{"habit", progress, (*judge).stoppedHabit, "by a program that may give up a habit"},

@@ -37,7 +37,7 @@ func TestASpinningThreadOfPythonIsNamed(t *testing.T) {
 	if l == nil {
 		return
 	}
-	const warning = `warning: busy-thread is violated: from 0.5\d+s on, thread .* spins without waiting, at poller.py:\d+ \(poll\)`
+	const warning = `busy-thread is violated: from 0.5\d+s on, thread .* spins without waiting, at poller.py:\d+ \(poll\)`
 	assert.Regexp(t, warning, l.poll(engine.Latest, "python3 poller.py clock"))
 	assert.Regexp(t, warning, l.poll(11, "python3 poller.py clock"))
 	assert.Contains(t, l.poll(engine.Latest, "python3 poller.py clock", "--strict"), "Thread spins, rule busy-thread [bug]")
@@ -45,17 +45,16 @@ func TestASpinningThreadOfPythonIsNamed(t *testing.T) {
 	assert.NotContains(t, l.poll(engine.Latest, "python3 poller.py burst"), "busy-thread")
 }
 
-func TestAShortComputationIsNoFindingUnderAllChecks(t *testing.T) {
+func TestASearchWithATimeBudgetIsNoFinding(t *testing.T) {
 	l := enterPollers(t, "/usr/bin/python3")
 	if l == nil {
 		return
 	}
 	const finding = "Thread spins, rule busy-thread [bug]"
-	search := l.poll(engine.Latest, "python3 poller.py search", "--checks=all")
-	assert.Contains(t, search, "warning: busy-thread is violated")
-	assert.NotContains(t, search, finding)
+	assert.NotContains(t, l.poll(engine.Latest, "python3 poller.py search", "--checks=all", "--strict"), finding)
 	assert.Contains(t, l.poll(engine.Latest, "python3 poller.py wait", "--checks=all"), finding)
-	assert.Contains(t, l.poll(engine.Latest, "python3 poller.py clock", "--checks=all"), finding)
+	assert.Contains(t, l.poll(engine.Latest, "python3 poller.py select"), finding)
+	assert.NotContains(t, l.poll(engine.Latest, "python3 poller.py clock"), finding, "its budget may be longer than the run")
 }
 
 func TestASpinningThreadIsSlowedExceptInStoredPlans(t *testing.T) {

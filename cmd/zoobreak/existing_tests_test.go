@@ -38,3 +38,33 @@ func TestFlagsThatNeedAnEnsembleOrAnEndAreRefused(t *testing.T) {
 		require.Contains(t, r.err, flags[0])
 	}
 }
+
+// dyingThread has a thread that raises always, or only if a delay lets the main thread go first.
+const dyingThread = `import sys, threading, time
+table = {} if sys.argv[1] == "always" else {"key": 1}
+def read():
+    for _ in range(5):
+        time.sleep(0.001)
+        table["key"]
+for _ in range(5):
+    thread = threading.Thread(target=read)
+    thread.start()
+    time.sleep(0.02)
+    removed = dict(table)
+    table.clear()
+    thread.join()
+    table.update(removed)
+`
+
+func TestAThreadOfAnExistingTestMayDieAsItDoesWithoutFaults(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	_, zoobreak := programsIn(t, map[string]string{"suite.py": dyingThread})
+	for when, want := range map[string]int{"always": 0, "delayed": 1} {
+		r := zoobreak("hunt", "--no-ensemble", "--with=threads", "--seeds=8", "--shrink=0", "-v", "--", "python3", "suite.py", when)
+		require.Equal(t, want, r.code, r.out+r.err)
+		require.Contains(t, r.out+r.err, "KeyError")
+	}
+}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"path/filepath"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/warnings"
@@ -39,8 +38,8 @@ func (t *frameworkTest) showSeeds(x *regression.Result) error {
 	case x.Status == verdict.Fail:
 		r.conclude(testFailed, "%s", x.Why)
 	case x.Status == verdict.Undecided:
-		r.Headline, _, _ = strings.Cut(x.Why, "\n")
-		fmt.Fprintln(&r.report, printable.Lines(strings.TrimPrefix(x.Why, r.Headline+"\n")))
+		r.conclude(testUndecided, "the hunt has no verdict: %s", v.Explain(false))
+		fmt.Fprintln(&r.report, printable.Lines(x.Why))
 		printNeverHeld(&r.report, r.Declared)
 	case !r.skipsItself():
 		t.pass(x)
@@ -55,7 +54,7 @@ func (t *frameworkTest) pass(x *regression.Result) {
 		s.Scope = s.Scope.InFramework(t.scenario.programRole())
 	}
 	if x.FaultsOff {
-		r.warn(warnings.FaultsOff, "", "no fault was injected and no saved plan was run, as asked")
+		r.warn(warnings.PartlyTested, "", "no fault was injected and no saved plan was run, as asked")
 	}
 	r.showWarnings(x.Test)
 	p := x.Pass()

@@ -9,8 +9,6 @@ permissions:
   contents: read
 env:
   HUNT: recipe-lock --seeds ${{ github.run_number }}000001..${{ github.run_number }}200000 # new seeds each night
-  # The git URL of your copy of zoobreak.
-  CLONE: ${{ vars.ZOOBREAK_CLONE_URL }}
 jobs:
   hunt:
     runs-on: ubuntu-latest
@@ -38,19 +36,18 @@ jobs:
             !~/.cache/zoobreak/images
           key: zoobreak-${{ github.run_id }}-${{ github.run_attempt }}-${{ matrix.shard }}
           restore-keys: zoobreak-
-      # go.mod must point at this clone, and have the tool: see "In your Go module" in docs/install.md.
-      - name: Clone zoobreak
-        run: git clone "$CLONE" ../zoobreak
+      # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
       # A shard succeeds if it wrote a result; the merge job gives the verdict.
       - run: |
           mkdir -p shards
           read -ra args <<<"$HUNT"
-          go tool zoobreak hunt "${args[@]}" --shard "$SHARD/4" --out "shards/$SHARD" --result "shards/$SHARD.json" ||
-            [ -e "shards/$SHARD.json" ]
+          go tool zoobreak hunt "${args[@]}" --shard "$SHARD/4" --result "shards/$SHARD.json" || [ -e "shards/$SHARD.json" ]
       - uses: actions/upload-artifact@v4
         with:
           name: shard-${{ matrix.shard }}
-          path: shards
+          path: |
+            shards
+            zoobreak-out
       - uses: actions/cache/save@v4
         if: always()
         with:
@@ -64,24 +61,19 @@ jobs:
     needs: hunt
     if: always()
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 10
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      - name: Clone zoobreak
-        run: git clone "$CLONE" ../zoobreak
       - uses: actions/download-artifact@v4
         with:
           pattern: shard-*
-          path: shards
           merge-multiple: true
       - run: go tool zoobreak merge shards/*.json
       - uses: actions/upload-artifact@v4
         if: always()
         with:
           name: report
-          path: |
-            zoobreak-out
-            shards
+          path: zoobreak-out

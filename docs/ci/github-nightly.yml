@@ -9,8 +9,6 @@ permissions:
   contents: read
 env:
   ZOOBREAK_TIER: B
-  # The git URL of your copy of zoobreak.
-  CLONE: ${{ vars.ZOOBREAK_CLONE_URL }}
 jobs:
   hunt:
     runs-on: ubuntu-latest
@@ -38,9 +36,7 @@ jobs:
             !~/.cache/zoobreak/images
           key: zoobreak-${{ github.run_id }}-${{ github.run_attempt }}-${{ matrix.machine }}
           restore-keys: zoobreak-
-      # go.mod must point at this clone, and have the tool: see "In your Go module" in docs/install.md.
-      - name: Clone zoobreak
-        run: git clone "$CLONE" ../zoobreak
+      # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
       - run: go tool zoobreak test -count=1 -timeout 50m ./...
         env:
           ZOOBREAK_OUT: ${{ runner.temp }}/zoobreak
@@ -67,14 +63,12 @@ jobs:
     needs: hunt
     if: failure()
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 10
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
-      - name: Clone zoobreak
-        run: git clone "$CLONE" ../zoobreak
       - uses: actions/download-artifact@v4
         with:
           pattern: plans-*

@@ -41,6 +41,7 @@ type Rules struct {
 	RealGroups             bool // getgroups returns the groups of the real user, and setgroups has no effect
 	RealUserAndPaths       bool // programs see the real user, capabilities and core, and the real paths, times, modes and order of files
 	NullPointersIgnored    bool // a system call that must store its result at a null pointer succeeds
+	ExitedClientsStay      bool // a client that exits because it has lost ZooKeeper is not restarted
 	NoAuxiliaryVector      bool // neither prctl nor /proc gives the auxiliary vector, and its AT_EXECFN may be the resolved path
 	IdenticalHosts         bool // all hosts have the same clocks, process ids and ports, and a Go guest keeps its boot id
 

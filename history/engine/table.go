@@ -49,6 +49,7 @@ func For(engine int) Rules {
 		RealGroups:             until(6),
 		RealUserAndPaths:       until(7),
 		NullPointersIgnored:    until(8),
+		ExitedClientsStay:      until(13),
 		NoAuxiliaryVector:      until(13),
 		IdenticalHosts:         until(7),
 

@@ -11,6 +11,14 @@ type Absence struct {
 	AtStart bool `json:"at_start,omitempty"`
 }
 
+// Loss describes how a client had lost ZooKeeper when it exited with an error code and no trace.
+type Loss struct {
+	// Session says that it had no live session. Otherwise it had lost only its connection.
+	Session bool `json:"session,omitempty"`
+	// MustFinish says that the program had to end by itself, and so is not restarted.
+	MustFinish bool `json:"must_finish,omitempty"`
+}
+
 // BackgroundCrash is the crash of a thread or a child process of a program that went on running.
 type BackgroundCrash struct {
 	Client int           `json:"client"` // as in history.Op
@@ -21,6 +29,8 @@ type BackgroundCrash struct {
 	// OnPurpose says that the thread ran a task of a Java executor whose only statement throws an AssertionError.
 	// It is cleared if a run without faults has shown that the task needs them.
 	OnPurpose bool `json:"on_purpose,omitempty"`
+	// Usual says that the program is an existing test, which has this exception without faults too.
+	Usual bool `json:"usual,omitempty"`
 }
 
 // ProvokedCrash is the abnormal end of a process or a thread, in a circumstance that may explain it.

@@ -18,7 +18,7 @@ func controlReturns(r *Runner, m made) (trial.Result, error) {
 	control, err := r.Run(m.Of.Trial(trial.Habits, plan, trial.Observation|trial.Sample))
 	if err == nil {
 		judge.ExcuseFinishers(out, control.Observed.Finishes)
-		m.noteFailure(plan, control.Outcome)
+		judge.QuoteFailuresWithoutFaults(out, control.Outcome, m.Accepted)
 	}
 	return m.Result, err
 }

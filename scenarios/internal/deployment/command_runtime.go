@@ -77,6 +77,9 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	if d.scenario.IsDriven(spec.Index) {
 		return d.addDriven(spec, c)
 	}
+	if spec.Index > 0 && c.Ensemble != "" {
+		d.superviseClient(&c, spec.Index)
+	}
 	if d.scenario.GoClients && spec.Index > 0 {
 		g := d.addGoClient(spec, c, at.servers)
 		d.guests, d.roles = append(d.guests, g.guest), append(d.roles, role.Name)

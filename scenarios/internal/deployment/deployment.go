@@ -94,6 +94,7 @@ type Deployment struct {
 	tasks      [supervisor.Tasks]*supervisedTask // each is added when it is first needed
 	workload   drivenWorkload
 	claims     claims
+	restarts   []*clientRestarts // of the clients that have exited after they had lost ZooKeeper
 
 	sites         *processes.Collector // nil: call sites are not collected
 	writes        *lostreply.Watcher   // nil: they are not watched

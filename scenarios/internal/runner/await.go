@@ -29,7 +29,7 @@ func (w *world) awaitsProgress() bool {
 }
 
 // stopUnneeded tells the guests to stop that have made no declaration, so that the nodes stop changing and views can converge.
-// It spares the clients that needed selects from the history, and real processes whose connections seem to leak.
+// It spares the clients that needed selects from the history, and real processes that are being restarted or seem to leak connections.
 func (w *world) stopUnneeded(needed func(*history.Log, clock.Instant) []int) {
 	if w.deployment.HasUnfinished() || declared.OpenFlows(w.log) || w.awaitsProperties() { // those waits may need any program
 		return
@@ -44,6 +44,7 @@ func (w *world) stopUnneeded(needed func(*history.Log, clock.Instant) []int) {
 	for _, f := range w.deployment.LeakedConnections(w.now()) {
 		spared = append(spared, f.Client)
 	}
+	spared = append(spared, w.deployment.Restarting()...)
 	w.stopEarly(func(g *guestClient) bool {
 		return !g.Declares() && !slices.Contains(spared, g.client) && !w.scenario.IsWorker(g.client)
 	})

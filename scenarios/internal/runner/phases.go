@@ -32,6 +32,7 @@ func (w *world) phases() []phase {
 		{"settle clients", guests, []step{
 			d.AwaitJobs,
 			d.AwaitFinish,
+			d.AwaitRestarts,
 			w.awaitFlows,
 			w.awaitProperties,
 			w.awaitProgress,
@@ -39,8 +40,8 @@ func (w *world) phases() []phase {
 			d.ConfirmLeaks,
 			w.awaitHabits,
 		}},
-		{"converge", guests, []step{instant(w.stopContenders), w.awaitDeclarations, w.awaitProgress, d.ConfirmLeaks}},
-		{"stop clients", guests, []step{instant(w.stopClients), w.awaitReturn, w.awaitFinalRead, w.sinceStop(d.AwaitExits)}},
+		{"converge", guests, []step{d.AwaitRestarts, instant(w.stopContenders), w.awaitDeclarations, w.awaitProgress, d.ConfirmLeaks}},
+		{"stop clients", guests, []step{d.AwaitRestarts, instant(w.stopClients), w.awaitReturn, w.awaitFinalRead, w.sinceStop(d.AwaitExits)}},
 		{"recover", guests, []step{w.awaitLateGoProbe, w.sinceStop(d.SettleServers)}},
 		{"census", guests, []step{w.cleanUpClients, w.awaitPolls, w.lookForLeaks}},
 		{"final checks", guests, []step{d.RunFinalCheck, d.AwaitSystemAgain}},

@@ -35,6 +35,9 @@ type busyState struct {
 	since   int64 // on the monotonic clock
 	calls   int64
 	polls   int64 // of those
+	prints  int64 // likewise
+	rests   int64 // that it has caused
+	timed   int64 // those of them that its readings of the clock have caused
 	spent   int64 // the rests that it has caused, and the time for which it has yielded
 	stopped int64 // when its current call began
 	loop    *points.Loop
@@ -50,6 +53,7 @@ func (b *busyState) load() int64 { return max(b.spent, b.calls*busyCallTime) }
 // restsFor notes that the host rests because of the thread.
 func (t *thread) restsFor(rest time.Duration) {
 	t.busy.spent += int64(rest)
+	t.busy.rests++
 	t.busy.costly = true
 }
 
@@ -88,12 +92,14 @@ func (t *thread) pausesBusy(r result) bool {
 	return b.pausing
 }
 
-// followComputation keeps history.Guest.Computed up to date, because a thread can end without another call.
+// followComputation keeps Computed and Timed of history.Guest up to date, because a thread can end without another call.
 func (t *thread) followComputation() {
 	switch t.Number {
 	case syscall.SYS_CLOCK_GETTIME, syscall.SYS_GETTIMEOFDAY, abi.SysTime, syscall.SYS_TIMES, syscall.SYS_GETRUSAGE,
 		syscall.SYS_MMAP, syscall.SYS_MUNMAP, syscall.SYS_MREMAP, syscall.SYS_MPROTECT, syscall.SYS_MADVISE, syscall.SYS_BRK,
-		syscall.SYS_FUTEX, syscall.SYS_WRITE, syscall.SYS_WRITEV: // for the interpreter lock, and to print its progress
+		syscall.SYS_FUTEX: // for the interpreter lock
+	case syscall.SYS_WRITE, syscall.SYS_WRITEV:
+		t.busy.prints++
 	default:
 		t.busy.polls++
 	}
@@ -101,12 +107,14 @@ func (t *thread) followComputation() {
 }
 
 func (t *thread) noteComputation() {
-	switch b := &t.busy; {
-	case b.record == nil:
-	case b.polls > maxPolls || t.host.stopping:
+	b := &t.busy
+	if b.record == nil {
+		return
+	}
+	b.record.Timed = 2*b.timed > b.rests && max(b.polls, b.prints) <= maxPolls
+	b.record.Computed = time.Duration(t.host.mono - b.since)
+	if b.polls > maxPolls || t.host.stopping {
 		b.record.Computed, b.record = 0, nil
-	default:
-		b.record.Computed = time.Duration(t.host.mono - b.since)
 	}
 }
 

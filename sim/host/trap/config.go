@@ -78,6 +78,10 @@ type Config struct {
 	Setup func(*history.SetupError) bool
 	// Exited, if set, rules on each exit of the program. Without it the program is treated as a client.
 	Exited func(supervisor.Exit) supervisor.Ruling
+	// Lost, if set, says whether a client that exits with an error code and no trace has lost ZooKeeper.
+	Lost func(ErrorExit) *recorded.Loss
+	// Restart, if set, is called after such a loss. It must see to Kill and to the next Start.
+	Restart func()
 	// Dialed, if set, is called when an attempt to connect has succeeded or failed.
 	Dialed func(to netip.Addr, errno syscall.Errno)
 }

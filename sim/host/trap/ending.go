@@ -95,7 +95,7 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 	}
 	switch {
 	case ruling.Class == supervisor.Crash || g.tests.HasDeclared():
-		failure.Away, failure.ByPolicy = ruling.Away, ruling.ByPolicy
+		failure.Away, failure.ByPolicy, failure.Lost = ruling.Away, ruling.ByPolicy, g.lossBehind(how, wasTold, failure)
 		g.crashed(failure, ofTest)
 	case ruling.Class == supervisor.Return && g.isServer():
 		g.blame(&g.last) // a shell may have dropped the exit code
@@ -103,14 +103,23 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 	default:
 		g.noteExpectedExit(how, wasTold, failure)
 	}
-	if g.release(); g.isServer() {
-		g.machine.Record.Do(record.Exited{}) // its supervisor calls Kill
-		return
+	g.endIncarnation(failure.Lost != nil)
+}
+
+// endIncarnation leaves a process that may be restarted to its supervisor, which calls Kill.
+func (g *Guest) endIncarnation(hasLostZooKeeper bool) {
+	g.release()
+	switch {
+	case g.isServer():
+		g.machine.Record.Do(record.Exited{})
+	case hasLostZooKeeper && g.config.Restart != nil:
+		g.config.Restart()
+	default:
+		g.alive = false
+		g.machine.Record.Do(record.Returned{})
+		g.machine.Record.Kill()
+		g.config.Machine.Host.Kill() // for the connections of processes that the first one has left behind
 	}
-	g.alive = false
-	g.machine.Record.Do(record.Returned{})
-	g.machine.Record.Kill()
-	g.config.Machine.Host.Kill() // for the connections of processes that the first one has left behind
 }
 
 // rule asks what an exit means.

@@ -57,6 +57,7 @@ type Guest struct {
 	step       *Step // runs in place of the program
 	ports      []dialedPort
 	taps       []*tap
+	breaks     []clock.Instant // see ErrorExit
 	reader     *lines.Reader
 	printer    uint64 // the thread whose line is being read, or 0
 	inListener bool   // a client library calls listeners on that thread
@@ -70,6 +71,8 @@ type Guest struct {
 	dumps      []processDump    // the same, for each process
 	askedAt    clock.Instant
 	hang       *history.ProcessFailure // is recorded when the stacks have been read
+
+	closesAtExit bool // the descriptors of a process that has ended are being closed
 }
 
 // BuildTool returns the name of a tool like make that the guest has run while the times of files were hidden, or "".
@@ -152,7 +155,7 @@ func (g *Guest) Start() {
 		g.config.Program = cmp.Or(g.config.Upgraded, g.config.Program)
 	}
 	g.waitsSince, g.tests, g.signalled = clock.Never, lines.TestReport{}, nil
-	g.output, g.refusals, g.startedAt = tail{}, nil, g.kernel.Now()
+	g.output, g.refusals, g.breaks, g.startedAt = tail{}, nil, nil, g.kernel.Now()
 	g.script.restart()
 	g.machine.Record.Start()
 	g.transcribe("[simulator] the program starts")
@@ -201,13 +204,14 @@ func (g *Guest) newTap(port net.Port) socket.Tap {
 	if inner == nil {
 		return nil
 	}
-	g.taps = append(slices.DeleteFunc(g.taps, func(t *tap) bool { return t.broken }), &tap{Tap: inner, losesNothing: g.config.Rules.LostMessagesArrive})
+	g.taps = append(slices.DeleteFunc(g.taps, func(t *tap) bool { return t.broken }), &tap{Tap: inner, guest: g, losesNothing: g.config.Rules.LostMessagesArrive})
 	return g.taps[len(g.taps)-1]
 }
 
 // tap remembers whether a connection has ended, so that the death of the program can end the others.
 type tap struct {
 	socket.Tap
+	guest        *Guest
 	broken       bool
 	losesNothing bool
 }
@@ -221,6 +225,7 @@ func (t *tap) Lost() bool {
 func (t *tap) Broken(at clock.Instant) {
 	if !t.broken {
 		t.broken = true
+		t.guest.noteBreak(at)
 		t.Tap.Broken(at)
 	}
 }

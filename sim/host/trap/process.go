@@ -260,8 +260,10 @@ func (p *process) end(how Exit, stop func()) {
 	p.abandonFutexes()
 	p.dropThreads(nil)
 	p.leaveParent(func(*tape.Process) bool { stop(); return true })
+	h.guest.closesAtExit = true
 	p.closeIf(func(int, descriptor) bool { return true })
 	p.releaseUnsent()
+	h.guest.closesAtExit = false
 	p.leaveTerminal()
 	for _, s := range h.semaphores {
 		s.Leave(p.id)

@@ -91,6 +91,7 @@ func (t *thread) reading(id int) int64 {
 	now := h.page.Read()
 	if now > h.page.Limit {
 		h.calls = sliceCalls
+		t.busy.timed++
 	}
 	return now + h.offset(id)
 }

@@ -1,0 +1,114 @@
+package deployment
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/sim/host/trap"
+)
+
+// clientExit is an exit of a client with an error code and no trace. Scripts report their own failed checks in the same way,
+// and most runs break some connection. So it counts as a loss of ZooKeeper only if the client has not carried on since.
+type clientExit struct {
+	trap.ErrorExit
+	index     *held.Index
+	client    int
+	at        clock.Instant
+	isRestart bool // an earlier incarnation has ended by such a loss
+}
+
+// loss returns nil if no loss of ZooKeeper explains the exit.
+func (e clientExit) loss() *recorded.Loss {
+	if e.neverConnected() || e.isRestart && e.metOwnNode() {
+		return &recorded.Loss{Session: true}
+	}
+	trouble, found := e.lastTrouble()
+	if !found || !faultSince(e.index, trouble.Add(-shutdownTime)) {
+		return nil
+	}
+	loss := &recorded.Loss{Session: e.lostSession(trouble.Add(-held.Recently))}
+	if e.hasCarriedOn(trouble, loss.Session) {
+		return nil
+	}
+	return loss
+}
+
+// requests returns those of the incarnation, with its handshakes.
+func (e clientExit) requests() []*history.Op {
+	return e.index.Requests(e.client, e.index.Process(e.client).Born, held.Endless)
+}
+
+func isConnected(op *history.Op) bool { return held.IsHandshake(op) && op.Status == history.OK }
+
+func isCall(op *history.Op) bool { return held.IsAboutNode(op) || held.IsMulti(op) }
+
+// neverConnected reports whether a fault has kept the incarnation from getting a session. Without DNS it cannot even dial.
+func (e clientExit) neverConnected() bool {
+	dialed := slices.ContainsFunc(e.index.Process(e.client).Dials, func(f *history.Fact) bool { return f.Guest.ZooKeeper })
+	hinders := func(f held.Fault) bool {
+		return f.Felt >= max(e.StartedAt.Add(-held.RejoinTime), e.at.Add(-shutdownTime)) && (dialed || f.Is("dnsfail", "dnsslow"))
+	}
+	return !slices.ContainsFunc(e.requests(), isConnected) && slices.ContainsFunc(e.index.Faults(), hinders)
+}
+
+// metOwnNode reports whether the incarnation has just found an ephemeral node of an earlier one, whose session was still open.
+func (e clientExit) metOwnNode() bool {
+	born := e.index.Process(e.client).Born
+	return slices.ContainsFunc(e.index.Nodes(), func(n *held.Node) bool {
+		meets := func(op *history.Op) bool {
+			isAbout := op.Path == n.Path || held.IsListing(op) && op.Path == n.Dir()
+			return isAbout && op.Call < n.Deleted && e.at.Sub(op.CallAt) <= held.Recently
+		}
+		return n.Client == e.client && n.Created < born && slices.ContainsFunc(e.requests(), meets)
+	})
+}
+
+// lastTrouble returns when a connection last broke unasked, or the client last sent a call that has waited in vain.
+func (e clientExit) lastTrouble() (at clock.Instant, found bool) {
+	requests := e.requests()
+	for _, broke := range e.Breaks {
+		last := held.Last(requests, func(op *history.Op) bool { return op.CallAt <= broke && (held.IsClose(op) || held.IsHandshake(op)) })
+		if last == nil || !held.IsClose(last) {
+			at, found = broke, true
+		}
+	}
+	unanswered := func(op *history.Op) bool {
+		return isCall(op) && !held.IsAnswered(op) && e.at.Sub(op.CallAt) > held.Prompt
+	}
+	if op := held.Last(requests, unanswered); op != nil {
+		at, found = max(at, op.CallAt), true
+	}
+	return at, found
+}
+
+func (e clientExit) lostSession(since clock.Instant) bool {
+	born := e.index.Process(e.client).Born
+	return slices.ContainsFunc(e.index.Sessions(e.client), func(s *held.Session) bool {
+		return s.Opened() > born && (expiredSince(e.index, s, since) || silentSince(s, since, e.at))
+	})
+}
+
+// hasCarriedOn reports whether the client has been back for too long since its trouble. A deletion may be a part of its exit.
+// Other threads may work for a moment, and a program may need a read to learn that its session is gone.
+func (e clientExit) hasCarriedOn(trouble clock.Instant, lostSession bool) bool {
+	later := slices.DeleteFunc(slices.Clone(e.requests()), func(op *history.Op) bool { return op.CallAt < trouble })
+	works := func(op *history.Op) bool { return isCall(op) && held.IsAnswered(op) && !held.IsDelete(op) }
+	work, back := held.First(later, works), held.First(later, isConnected)
+	ending := e.at
+	if last := held.Last(later, func(op *history.Op) bool { return isCall(op) || held.IsClose(op) }); last != nil && held.IsClose(last) {
+		ending = last.CallAt // it may wait for seconds to close its session
+	}
+	switch {
+	case work != nil:
+		return ending.Sub(work.CallAt) > held.Recently || !lostSession && !(frames.Error{Text: e.Message}).QuotesConnectionError()
+	case back == nil:
+		return false
+	case lostSession:
+		return ending.Sub(back.ReturnAt) > shutdownTime
+	}
+	return ending.Sub(back.ReturnAt) > held.Reaction
+}
