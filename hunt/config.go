@@ -37,12 +37,14 @@ type Config struct {
 	Wanted    string          // a signature, or a rule: other findings are counted and not reported; empty wants all
 	Canary    int             // in how many runs of its own a planted bug must be noticed; 0: none is planted
 	KeepGoing bool            // go on after the first finding
-	Extra     int             // without KeepGoing: runs after a finding to look for a more informative one; a third of them if runs are expensive
-	Confirm   int             // replays that must show a finding
-	Shrink    int             // runs that shrinking a finding may take
-	Pool      *worker.Pool
-	Journal   *Journal // from which the hunt can be resumed; nil: it cannot
-	Listen    Listener
+	// ClientsUnstated says that the scenarios have the default number of clients, because the test gives none.
+	ClientsUnstated bool
+	Extra           int // without KeepGoing: runs after a finding to look for a more informative one; a third of them if runs are expensive
+	Confirm         int // replays that must show a finding
+	Shrink          int // runs that shrinking a finding may take
+	Pool            *worker.Pool
+	Journal         *Journal // from which the hunt can be resumed; nil: it cannot
+	Listen          Listener
 
 	// Expected has the rules that a scenario must violate, by its name. Such a finding is reported, and fails nothing. It
 	// ends the hunt only when every scenario has shown what it expects.

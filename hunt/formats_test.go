@@ -25,27 +25,27 @@ type format struct {
 }
 
 var formats = []format{
-	{"finding.json", "One object: the finding, and how reliably it replays.", []string{"../reports Record", ". Saved", "../history/outcome Finding", "../history/outcome Mismatch", "../history Site", "../reports Table"}},
-	{"plan.json, original.json", "Each file has one plan: `plan.json` after shrinking, and `original.json` before. You can edit either, and give it to `zoobreak replay` or `run --plan`.", []string{"../scenarios Plan", "../scenarios/resolved Root", "../history/recorded Checkout", "../workloads Op", "../sim/fault Clause"}},
-	{"outcome.json", "One object: the result of running the plan.", []string{"../history/outcome Outcome", "../history/outcome Check", "../history/outcome FaultCount"}},
-	{"history.jsonl", "One line per record, in order: `{\"op\": ...}`, `{\"fact\": ...}`, `{\"frame\": ...}`, `{\"disk\": ...}`, `{\"exchange\": ...}` or `{\"half_open\": ...}`. An `op` is a client operation, and a `fact` is an event of a server or of the simulator. A `frame` is a packet, and `disk` is a request to a guest's disk. An `exchange` is some traffic of a cluster's client, and `half_open` is a connection that outlived the server's end. A run with guests also has one line `{\"annotations\": ...}`, with the arguments of their requests and their call sites. The first line may be `{\"initial\": ...}`, with the state of ZooKeeper before the run. The last is `{\"end\": ...}`, which says when and how the run ended. Instants are nanoseconds since the start of the run.", []string{"../history Op", "../history Detail", "../history Part", "../history Stat", "../history Grant", "../history Fact", "../history Fault", "../history Target", "../history Hosts", "../history ServiceEvent", "../history Frame", "../history Exchange", "../history HalfOpen", "../history DiskEvent", "../history Disk", "../history DiskLoss", "../history DiskDamage"}},
-	{"trace.jsonl", "A line for each event of the run.", []string{"../history/outcome TraceEvent", "../history/outcome Packet"}},
-	{"analysis.json", "One object, if `zoobreak analyse` has run: what the finding depends on.", []string{"../reports Analysis", "../reports Share", "../reports Part", "../reports Window", "../reports Turn", "../reports Around", "../reports Cone", "../reports Past", "../reports Reach", "../reports Order"}},
+	{"finding.json", "One object: the `finding`, whose fields are below, and how reliably it replays: in `reproduced` of `of` replays. `go doc reports.Record` describes the other fields, and `inputs` identifies [the real files that the run read](processes.md#when-a-replay-differs).", []string{"../history/outcome Finding"}},
+	{"plan.json, original.json", "Each file has one plan: `plan.json` after shrinking, and `original.json` before. You can edit either, and give it to `zoobreak replay` or `run --plan`.", []string{"../scenarios Plan", "../workloads Op", "../sim/fault Clause"}},
+	{"outcome.json", "One object: the result of running the plan. Its `verdict` is `pass`, `fail`, `vacuous` or `unknown`, and each of its `checks` has its `findings`. `go doc outcome.Outcome` describes all fields.", nil},
+	{"history.jsonl", "One line per record, in order: `{\"op\": ...}`, `{\"fact\": ...}`, `{\"frame\": ...}`, `{\"disk\": ...}`, `{\"exchange\": ...}` or `{\"half_open\": ...}`. An `op` is a client operation, and a `fact` is an event of a server or of the simulator. A `frame` is a packet, and `disk` is a request to a guest's disk. An `exchange` is some traffic of a cluster's client, and `half_open` is a connection that outlived the server's end. A run with guests also has one line `{\"annotations\": ...}`, with the arguments of their requests and their call sites. The first line may be `{\"initial\": ...}`, with the state of ZooKeeper before the run. The last is `{\"end\": ...}`, which says when and how the run ended. Instants are nanoseconds since the start of the run. `go doc -all ./history` describes the records that have no table here.", []string{"../history Op"}},
+	{"trace.jsonl", "A line for each event of the run. `go doc outcome.TraceEvent` describes its fields.", nil},
+	{"analysis.json", "One object, if `zoobreak analyse` has run: what the finding depends on. `go doc reports.Analysis` describes its fields.", nil},
 	{"campaign.json", "One object, in the directory above: the data of `index.html`, for the last hunt or merge. Its schema lists the fields, and `go doc reports.Campaign` describes them.", nil},
-	{"hunt.json", "One object, in the directory above: the progress of the hunt that writes there. `zoobreak ui` shows it.", []string{"../reports Progress"}},
+	{"hunt.json", "One object, in the directory above: the progress of the hunt that writes there. `zoobreak ui` shows it, and `go doc reports.Progress` describes its fields.", nil},
 }
 
 const formatsHead = `# The files of a finding
 
 A finding's directory holds all its data as JSON. The reports are rendered from these files, and
 ` + "`zoobreak report DIR`" + ` renders them again. Optional fields are omitted if they are empty. [docs/schemas](../schemas) has a JSON Schema for each
-file; for a .jsonl file, the schema describes one line.
+file; for a .jsonl file, the schema describes one line. In a clone, ` + "`go doc TYPE`" + ` describes a type that has no table here.
 
 <!-- go test ./hunt -run Formats -rewrite updates the fields and types. Edit their descriptions here. -->
 `
 
-// The page lists every field of a finding's files. Its descriptions are written for users and edited in the page; a new
-// field starts with its source comment.
+// The page lists every field of the types that users read or edit. Its descriptions are written for users and edited in the
+// page; a new field starts with its source comment.
 func TestFormatsAreWrittenDown(t *testing.T) {
 	file := filepath.Join("..", "docs", "reference", "findings.md")
 	page, err := os.ReadFile(file)

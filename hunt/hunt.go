@@ -71,6 +71,7 @@ func (h *hunt) run() (Summary, []Found, error) {
 	err := h.discover()
 	if err == nil && len(h.seen) == 0 {
 		h.warnOfAcceptedVariants()
+		h.warnOfLonelyLocks()
 	}
 	if err == nil {
 		err = h.tellAll()

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/hunt/card"
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
@@ -64,11 +65,16 @@ func (s *Summary) doubts() []string {
 	if s.Mismatches > 0 {
 		all = append(all, fmt.Sprintf("replays of a deterministic scenario that differed: %d", s.Mismatches))
 	}
-	if s.Unknown > 0 {
+	if verdict.TooMany(s.Unknown, s.Runs) {
 		all = append(all, fmt.Sprintf("runs that are undecided: %d", s.Unknown))
+		for _, u := range s.Undecided {
+			all = append(all, fmt.Sprintf("a limit of the simulator, first with seed %v of %s: %v", u.Seed, u.Scenario, u.Limit))
+		}
 	}
-	for _, u := range s.Undecided {
-		all = append(all, fmt.Sprintf("a limit of the simulator, first with seed %v of %s: %v", u.Seed, u.Scenario, u.Limit))
+	for _, t := range s.scenarios {
+		for _, w := range s.blindSpots(t.name) {
+			all = append(all, w.Message)
+		}
 	}
 	if s.Missing > 0 {
 		all = append(all, fmt.Sprintf("runs without a result: %d", s.Missing))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/internal/lab"
@@ -58,6 +59,7 @@ func (r *Repro) regression(ctx context.Context, pool *worker.Pool, o neighbors.O
 }
 
 func newRegression(p *scenarios.Plan, record *Saved, stored *neighbors.Stored, o neighbors.Options) *regression {
+	p = withStoredWaits(p, record)
 	asSaved := *p
 	if stored.Unshrunk() != nil { // renaming its test is no edit
 		asSaved.Scenario = stored.Original.Scenario
@@ -67,6 +69,16 @@ func newRegression(p *scenarios.Plan, record *Saved, stored *neighbors.Stored, o
 		g.stored = stored
 	}
 	return g
+}
+
+// withStoredWaits lets a plan of engine 13 wait as long as when it was saved, whatever the test's settings are now.
+func withStoredWaits(p *scenarios.Plan, record *Saved) *scenarios.Plan {
+	if record == nil || record.Settings["strict"] != "2" || !engine.For(p.Engine).WaitsOnlyIfStrict {
+		return p
+	}
+	waiting := *p
+	waiting.StrictWaits = true
+	return &waiting
 }
 
 func (g *regression) on(runner *lab.Runner, exact trial.Trial) *regression {

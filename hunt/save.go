@@ -61,10 +61,10 @@ func (f *Found) Record() reports.Record {
 // Edited reports whether a plan differs from the one that was saved with planSum. Older files have no sum, and count as unedited.
 func Edited(p *scenarios.Plan, planSum string) bool { return planSum != "" && planSum != sumOf(p) }
 
-// sumOf leaves out the checkout and the architecture, which saving sets.
+// sumOf leaves out the checkout and the architecture, which saving sets, and the waits, which loading sets.
 func sumOf(p *scenarios.Plan) string {
 	drawn := *p
-	drawn.Checkout, drawn.Architecture = nil, ""
+	drawn.Checkout, drawn.Architecture, drawn.StrictWaits = nil, "", false
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(drawn.JSON()))
 }
 

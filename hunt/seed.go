@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/hunt/internal/lab"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -68,7 +70,14 @@ func (x *plannedSeed) judgeAll() (runs []judgedRun, decidedAfter int) {
 		if t.IsFirst() && decidedAfter == 0 {
 			runs = withFirstAhead(runs)
 		}
-		if x.config.decides(run, t.IsFirst()) {
+		decides := x.config.decides(run, t.IsFirst())
+		if !decides && len(run.controls) > 0 {
+			if run, x.err = x.judgeControl(run); x.err != nil {
+				break
+			}
+			runs, decides = append(runs, run), x.config.decides(run, false)
+		}
+		if decides {
 			decidedAfter = cmp.Or(decidedAfter, len(runs))
 			if !x.config.goesOn(x.first.Of, run) {
 				break
@@ -167,8 +176,27 @@ func (x *plannedSeed) judge(try planner.Try) (run judgedRun, _ patterns.Observat
 		t.Plan, t.Bugs, t.Shared = run.Plan.Compact(), nil, x.late.sharedBy(try.Pattern, run.Plan)
 	}
 	result, err := x.runner.Run(t)
-	run.Answer = result.Answer
+	run.Answer, run.controls = result.Answer, result.FailedControls
 	return run, result.Observed, err
+}
+
+// judgeControl makes a run of the seed of the first control run that has failed, so that its finding has a plan. If the failure
+// does not repeat, that run quotes it.
+func (x *plannedSeed) judgeControl(of judgedRun) (judgedRun, error) {
+	control, t := of.controls[0], x.first
+	t.Purpose, t.Accepted, t.Keep = trial.Repeat, x.config.Accept, t.Keep&^onlyOfFirstRun
+	t.Plan, t.Bugs = control.Plan.Compact(), nil
+	result, err := x.runner.Run(t)
+	if err != nil {
+		return of, err
+	}
+	out := *result.Outcome // the runner may give the original to other seeds
+	if !slices.ContainsFunc(judge.Entries(&out), func(e recorded.Entry) bool { return e.Rule == control.Finding.Rule }) {
+		out.Warnings = slices.Clip(out.Warnings)
+		judge.QuoteControl(&out, control.Finding)
+	}
+	result.Outcome = &out
+	return judgedRun{Answer: result.Answer, Plan: control.Plan, Pattern: of.Pattern}, nil
 }
 
 // observe returns what an observing run shows. The runner makes that run for the first seed that needs it.

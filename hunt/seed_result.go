@@ -25,9 +25,10 @@ import (
 // judgedRun is a run of a seed.
 type judgedRun struct {
 	trial.Answer
-	Plan    *scenarios.Plan `json:"plan,omitempty"`    // nil if the worker has drawn it from the seed
-	Pattern string          `json:"pattern,omitempty"` // whose own run it is
-	repeats string          // names the observing run that it repeats, if any
+	Plan     *scenarios.Plan `json:"plan,omitempty"`    // nil if the worker has drawn it from the seed
+	Pattern  string          `json:"pattern,omitempty"` // whose own run it is
+	repeats  string          // names the observing run that it repeats, if any
+	controls []trial.FailedControl
 }
 
 // seedResult is what a hunt counts of a seed. One run stands for it: the one with a finding to report, or else the first.
@@ -198,10 +199,10 @@ func (run judgedRun) untested() *history.Warning {
 	o := run.Outcome
 	hung := slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool { return f.Rule == "worker-hung" })
 	what := "the run of the pattern " + cmp.Or(run.Pattern, "calm")
-	w := &history.Warning{Kind: warnings.RunUndecided, Subject: run.Pattern, Remedy: "the seed's other runs count, but what that pattern looks for was not tested"}
+	w := &history.Warning{Kind: warnings.PartlyTested, Subject: run.Pattern, Remedy: "the seed's other runs count, but what that pattern looks for was not tested"}
 	switch {
 	case hung && run.Plan != nil && time.Duration(run.Plan.Duration) > time.Minute: // a worker's patience is sized for runs of seconds
-		w.Kind, w.Subject, w.Remedy = warnings.PartlyTested, "", "let the program wait between its retries"
+		w.Subject, w.Remedy = "long outage", "let the program wait between its retries"
 		w.Message = "a run with an outage of minutes took too much real time, so the recovery from such an outage was not tested"
 	case o.Setup != nil:
 		w.Message = what + " has no verdict: " + o.Setup.What()

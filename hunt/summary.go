@@ -280,6 +280,7 @@ func (s *Summary) NeverReached() (names []string) {
 // conclude adds what can be said only of all runs together.
 func (s *Summary) conclude() {
 	s.warnOfUnjudged()
+	s.markRare()
 	if s.Findings == 0 && s.Unknown < s.Runs {
 		s.Scope = reports.ScopeOf(s.Endings, s.Declared, s.Examined).WithTransactions(s.Threats)
 		s.disclaimLosses()

@@ -15,7 +15,7 @@ import (
 // warnings of shards. A hunt with findings ends too early to know.
 func (s *Summary) warnOfUnjudged() {
 	s.Warnings = slices.DeleteFunc(slices.Clone(s.Warnings), func(w reports.Warning) bool {
-		return w.Kind == warnings.PropertyUntested || w.Kind == warnings.DeclarationUnreadable
+		return declared.IsUntested(w.Warning) && isOfHunt(w) || w.Kind == warnings.DeclarationUnreadable
 	})
 	for _, t := range s.scenarios {
 		if s.Findings == 0 {

@@ -3,8 +3,10 @@ package hunt
 import (
 	"bytes"
 	"cmp"
+	"maps"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
@@ -80,6 +82,39 @@ func (s *Summary) failingWarnings(scenario string) (kinds []history.WarningKind)
 	return kinds
 }
 
+// markRare makes notes of the warnings that would leave a scenario without a verdict, if only a few of its runs have them.
+func (s *Summary) markRare() {
+	for i, w := range s.Warnings {
+		if warnings.ResultOf(w.Kind) == warnings.NoVerdict && !isOfHunt(w) {
+			s.Warnings[i].Rare = !verdict.TooMany(w.Runs, s.tallyOf(w.Scenario).counts.Runs)
+		}
+	}
+}
+
+// blindSpots returns the warnings that leave a scenario without a verdict.
+func (s *Summary) blindSpots(scenario string) (all []history.Warning) {
+	for _, w := range s.Warnings {
+		if w.Scenario == scenario && w.Result() == warnings.NoVerdict {
+			all = append(all, w.Warning)
+		}
+	}
+	return all
+}
+
+// warnOfLonelyLocks is for a test that does not state its number of clients, and so may not know that they never compete.
+func (h *hunt) warnOfLonelyLocks() {
+	for _, t := range h.summary.scenarios {
+		if n := t.counts.Recipes; h.ClientsUnstated && n != nil && n.Acquisitions > 0 && n.Unrivaled == n.Acquisitions {
+			h.summary.warn(t.name, history.Warning{
+				Kind: warnings.LockUnshared, Message: "no two clients asked for the same lock in any run, so mutual exclusion was not tested",
+				Remedy: "set clients to 2 or more, and give the lock the same name in each; if they need not compete, state their number all the same",
+			})
+		}
+	}
+}
+
+func (s *Summary) acceptedPatterns() []string { return slices.Sorted(maps.Keys(s.Accepted)) }
+
 func isOfHunt(w reports.Warning) bool { return w.Runs == 0 }
 
 // warningsOfHunt returns the warnings that no run's record has.
@@ -108,7 +143,7 @@ func mistakeNotes(o *outcome.Outcome) (notes []string) {
 	}
 	for _, w := range o.Warnings {
 		switch w.Kind {
-		case history.ErrorMayBeHidden, warnings.InputSuspect, warnings.CallsMisfit, warnings.ServersUnreached, warnings.LockUnshared:
+		case history.ErrorMayBeHidden, warnings.InputSuspect, warnings.CallsMisfit, warnings.ServersUnreached:
 			notes = append(notes, "Check the test: "+w.Message+". Remedy: "+w.Remedy+".")
 		}
 	}

@@ -14,10 +14,17 @@ type Warning struct {
 	Scenario string `json:"scenario,omitempty"`
 	Runs     int    `json:"runs,omitempty"` // 0: it is about the hunt as a whole
 	Seed     string `json:"seed,omitempty"` // of the first of these runs
+	// Rare says that too few runs have it to take away the verdict.
+	Rare bool `json:"rare,omitempty"`
 }
 
 // Result returns what the warning does to the verdict of its test.
-func (w Warning) Result() warnings.Result { return warnings.ResultOf(w.Kind) }
+func (w Warning) Result() warnings.Result {
+	if w.Rare {
+		return warnings.Note
+	}
+	return warnings.ResultOf(w.Kind)
+}
 
 // Lines returns the warning for a terminal or a log. The first line lacks the word "warning".
 func (w Warning) Lines() []string {

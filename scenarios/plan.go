@@ -60,6 +60,11 @@ type Plan struct {
 
 	AwaitProgress bool `json:"await_progress,omitempty"` // after the faults, guests are not told to stop while a lock, an election or a client may have stalled
 
+	// KeepRunning says that no client is stopped before the others.
+	KeepRunning bool `json:"keep_running,omitempty"`
+	// StrictWaits is the setting strict=2 under which a plan of engine 13 was saved. It waits longer then.
+	StrictWaits bool `json:"strict_waits,omitempty"`
+
 	// Habits keeps all programs and the background writer running after the faults, until what they do without faults has come back.
 	Habits *habits.Wait `json:"habits,omitempty"`
 

@@ -91,7 +91,7 @@ func (b *binding) run(o Options, archives deployment.Archives, v *view.View) (ou
 		Guest: o.Guest, KnownLoops: o.KnownLoops, Debugging: o.Debugging, Snapshots: o.Snapshots, Shared: o.Shared, Archives: archives,
 		Observing: b.observing(o.Observer), EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return b.newService(o, a) },
 	}
-	options.KeepRunning = o.KeepRunning
+	options.KeepRunning = p.KeepRunning
 	options.Judged = func(out *outcome.Outcome) {
 		b.scenario.closeLedger(out) // the runner adds the warnings that depend on the verdict
 		o.Questions.Cache = suspectCache(v, p, o, out)

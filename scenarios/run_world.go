@@ -37,7 +37,7 @@ func (b *binding) forRunner(v *view.View) *resolved.Scenario {
 	r.Secrets, r.Arguments = s.secrets(), s.argumentTexts()
 	r.DelayedPackages, r.Roles = p.Packages, b.clientRoles()
 	r.Properties = b.awaitedProperties()
-	r.AwaitsSilence = !b.rules.SilenceUnawaited && (!b.rules.WaitsOnlyIfStrict || s.Settings.StrictWaits)
+	r.AwaitsSilence = !b.rules.SilenceUnawaited && (!b.rules.WaitsOnlyIfStrict || p.StrictWaits || s.Settings.StrictWaits)
 	if r.GuestChecks.Converge > 0 && !p.GuestServers { // the test has chosen it for outages of seconds
 		r.GuestChecks.Converge += 2 * r.Backoff
 	}

@@ -46,6 +46,4 @@ type Observer struct {
 	Fully bool
 	// Monitor adds what has gone wrong in this process, where no checker looks. It is called before the run is judged.
 	Monitor func(*outcome.Outcome, *history.Log)
-	// KeepRunning makes this a control run, in which no client is stopped before the others.
-	KeepRunning bool
 }

@@ -80,7 +80,7 @@ func TestTheLimitsOfSessions(t *testing.T) {
 		out := runEdited(t, withSessions(keepAsking, time.Minute, 2*s), c.edit)
 		require.Equal(t, outcome.Pass, out.Verdict, name)
 		require.Equal(t, c.granted, [2]time.Duration{grantedTo(out, 1), grantedTo(out, 2)}, name)
-		require.Equal(t, c.warnings, warningSubjects(out, "other-session-timeout"), name)
+		require.Equal(t, c.warnings, warningSubjects(out, "stock-server-differs"), name)
 	}
 }
 

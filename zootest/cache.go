@@ -17,7 +17,7 @@ import (
 func (h *goTest) logInputs(command func() *exec.Cmd) func() *exec.Cmd {
 	check := func(err error) {
 		if err != nil {
-			h.warn(regression.Warning(warnings.ToolchainLimit, "cache", "cannot keep this result out of go test's cache, so pass -count=1: %v", err))
+			h.warn(regression.Warning(warnings.MachineLimit, "cache", "cannot keep this result out of go test's cache, so pass -count=1: %v", err))
 		}
 	}
 	if !testcache.Enabled() || !h.cacheable() {

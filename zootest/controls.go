@@ -14,7 +14,7 @@ func Thorough() Option { return Setting("with", settings.Thorough) }
 // process. Goroutines get that only under zoobreak test. See docs/threads.md.
 func SlowThreads() Option { return Setting("with", settings.Threads) }
 
-// Strict makes a finding of each warning that may be a bug, such as a program that gives up after a long outage.
+// Strict makes a finding of each note about the program, such as a program that gives up after a long outage.
 // Later releases add no warning to it. Setting("strict", "2") also fails on the newer ones, and on a mode that cannot work.
 func Strict() Option { return Setting("strict", "true") }
 

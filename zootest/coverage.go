@@ -17,17 +17,25 @@ const listedBranches = 100
 // goRelease has built this test. It is a variable for the tests of this package.
 var goRelease = runtime.Version()
 
+// warnOfNoCoverage gives only a note for the flag -cover, which is meant for all tests of a build.
+func (h *goTest) warnOfNoCoverage(runtime, remedy string) {
+	w := warnings.ModeLost("cover", runtime, "the hunt reports no coverage, and coverage guides no search", remedy)
+	if !h.settings.Cover {
+		w.Kind = warnings.MachineLimit
+	}
+	h.warn(reports.Warning{Warning: w})
+}
+
 // codeTally returns nil unless the test was built with -cover.
 func (h *goTest) codeTally() *codecov.Tally {
 	h.t.Helper()
-	const lost = "the hunt reports no coverage, and coverage guides no search"
 	wanted := h.settings.Cover || testing.CoverMode() != ""
 	if h.settings.Processes && wanted {
-		h.warn(reports.Warning{Warning: warnings.ModeLost("cover", "clients that are processes", lost, "measure it without the setting processes")})
+		h.warnOfNoCoverage("clients that are processes", "measure it without the setting processes")
 		return nil
 	}
 	if err := codecov.Supported(goRelease); err != nil && wanted {
-		h.warn(reports.Warning{Warning: warnings.ModeLost("cover", goRelease, lost, err.Error())})
+		h.warnOfNoCoverage(goRelease, err.Error())
 		return nil
 	}
 	if testing.CoverMode() == "" {

@@ -42,8 +42,7 @@ func writes(w scenarios.Write) Option {
 	}
 }
 
-// FailOnKnownDefects makes the known defects of the current go-zookeeper/zk fail the test. Without it they are only counted in the
-// test's log, since a user of the library cannot fix them.
+// FailOnKnownDefects also fails the test on the defects of client libraries that only delay. Without it they are notes.
 func FailOnKnownDefects() Option { return func(h *goTest) { h.settings.KnownDefects = true } }
 
 // settle sets the times after the faults. A program is stuck if no program has made progress for the patience: the session of a client

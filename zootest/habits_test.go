@@ -42,9 +42,6 @@ func TestAHabitThatStops(t *testing.T) {
 		require.Regexp(t, "(?s)"+says, output)
 	}
 	dir := t.TempDir()
-	t.Setenv("ZOOBREAK_STRICT", "1")
-	hunt(dir, "SilentPoller", true, `Not tested: whether your program takes up all its work again`)
-	t.Setenv("ZOOBREAK_STRICT", "2")
 	hunt(dir, "PollerThatEndsAnyway", true, `Excused: .*habit-ends-anyway`)
 	hunt(dir, "SilentPoller", true, `Accepted.*habit-stopped: list /`, "-zoobreak.accept=habit-stopped: list /")
 	hunt(dir, "SilentPoller", false, `the habit "list /" stopped at.*habits_test\.go:\d+`)

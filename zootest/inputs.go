@@ -36,7 +36,7 @@ func refuseLostInputs(t *testing.T) {
 	}
 	lineage, err := gotest.Lineage(t)
 	if err != nil {
-		warn(t, warnings.ToolchainLimit, "assertions and cleanups of programs may be missed: "+err.Error())
+		warn(t, warnings.MachineLimit, "assertions and cleanups of programs may be missed: "+err.Error())
 	}
 	here := make([]uintptr, 100)
 	stack := here[:runtime.Callers(1, here)]

@@ -11,20 +11,16 @@ import (
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
-// requireFailsOnlyAtLevel2 runs a victim that is correct, and has a warning.
-func requireFailsOnlyAtLevel2(t *testing.T, pattern, warning string) {
+// requireNoVerdict runs a victim that is correct, and has lost a mode.
+func requireNoVerdict(t *testing.T, pattern, cause string) {
 	t.Helper()
-	for level, passes := range map[string]bool{"1": true, "2": false} {
-		t.Setenv("ZOOBREAK_STRICT", level)
-		passed, output := victim(t, t.TempDir(), pattern)
-		require.Equal(t, passes, passed, "level %s: %s", level, output)
-		require.Contains(t, output, warning)
-		require.NotContains(t, output, "rule ", "no run has a finding")
-	}
+	passed, output := victim(t, t.TempDir(), pattern)
+	require.False(t, passed, output)
+	require.Regexp(t, "zootest: no verdict: "+cause+`.*\n.*Remedy: .*\n.*"toolchain-limit"`, output)
+	require.NotRegexp(t, "rule |bug|passed", output)
 }
 
 func TestALostTierBIsInTheTestsResult(t *testing.T) {
-	t.Setenv("ZOOBREAK_STRICT", "2")
 	passed, output := victim(t, t.TempDir(), "^Fine$")
 	require.True(t, passed, "plain go test has lost nothing: %s", output)
 
@@ -32,8 +28,7 @@ func TestALostTierBIsInTheTestsResult(t *testing.T) {
 	require.NoError(t, err)
 	t.Setenv(self.TierBLostEnv, string(lost))
 	if !guest.Exact {
-		requireFailsOnlyAtLevel2(t, "^Fine$", "zootest: warning: Fine: tier B cannot work on go1.99.0: no replay is exact")
-		t.Setenv("ZOOBREAK_STRICT", "2")
+		requireNoVerdict(t, "^Fine$", "tier B cannot work on go1.99.0: no replay is exact")
 		t.Setenv("ZOOBREAK_ACCEPT", "toolchain-limit: tier B")
 	}
 	passed, output = victim(t, t.TempDir(), "^Fine$")
@@ -41,5 +36,5 @@ func TestALostTierBIsInTheTestsResult(t *testing.T) {
 }
 
 func TestLostCoverageIsInTheTestsResult(t *testing.T) {
-	requireFailsOnlyAtLevel2(t, "^CoveredByALaterGo$", "zootest: warning: CoveredByALaterGo: cover cannot work on go1.99.0")
+	requireNoVerdict(t, "^CoveredByALaterGo$", "cover cannot work on go1.99.0")
 }

@@ -22,7 +22,11 @@ func (h *goTest) notShared() []string {
 	}
 	if names := changedCaptures(h.program); len(names) > 0 {
 		const text = "the program changes %s, of which each client has its own copy; a check that relies on sharing that has seen nothing"
-		h.warn(regression.Warning(warnings.VariableNotShared, strings.Join(names, ", "), text, strings.Join(names, ", ")))
+		w := regression.Warning(warnings.VariableNotShared, strings.Join(names, ", "), text, strings.Join(names, ", "))
+		if h.second != nil { // the test has not chosen processes
+			w.Kind = warnings.PartlyTested
+		}
+		h.warn(w)
 	}
 	return []string{"Not shared: each client was a process, so no captured or package variable was shared between clients, or with a property or a checker."}
 }

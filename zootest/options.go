@@ -29,8 +29,7 @@ func Judge(c checkers.Checker) Option {
 	}
 }
 
-// AllChecks makes findings of the rules that a correct system need not keep, such as that all replicas come to agree, or that
-// fencing tokens rise. Without it, breaking one only logs a warning. docs/checks.md lists them.
+// AllChecks makes findings of the rules that not every system promises, such as that a release wakes only the next waiter.
 func AllChecks() Option { return func(h *goTest) { h.settings.AllChecks = true } }
 
 // Faults adds custom faults to each plan. Draw returns those of one run, which may be correlated, such as all hosts of a

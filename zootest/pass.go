@@ -21,7 +21,7 @@ func (h *goTest) pass(r *regression.Result) {
 	s := r.Seeds.Summary
 	h.warnIfUndeclared(s)
 	if r.FaultsOff {
-		h.warn(regression.Warning(warnings.PartlyTested, "", "-zoobreak.no-faults is set, so no fault was injected and no saved plan was run"))
+		h.warn(regression.Warning(warnings.FaultsOff, "", "-zoobreak.no-faults is set, so no fault was injected and no saved plan was run"))
 	}
 	p := r.Pass()
 	h.warn(p.Warnings...)
@@ -31,6 +31,9 @@ func (h *goTest) pass(r *regression.Result) {
 		}
 	}
 	text := h.early + p.Headline + "\n" + strings.Join(append(p.Lines, h.notShared()...), "\n")
+	if h.failsWithoutVerdict() {
+		return
+	}
 	ending := codeCoverage(s.Code)
 	if h.settings.Verbose {
 		text += knownDefects(s) + inFull(s)

@@ -62,7 +62,7 @@ func (h *goTest) warnIfUnreadable() {
 	executable, _ := os.Executable() // the scenario is not admitted without one
 	if _, err := golang.Open(executable); err != nil {
 		const lost = "known defects of libraries have no names, and a restarted client has new temporary directories"
-		h.warn(regression.Warning(warnings.ToolchainLimit, processesSetting, "the test binary cannot be read, because %v: %s", err, lost))
+		h.warn(regression.Warning(warnings.MachineLimit, processesSetting, "the test binary cannot be read, because %v: %s", err, lost))
 	}
 }
 

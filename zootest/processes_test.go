@@ -273,9 +273,9 @@ func TestWhatCannotCrossAProcessIsRefused(t *testing.T) {
 	require.NotContains(t, output, "zoobreak.tier process")
 }
 
-func TestAPassNamesTheVariableThatWasNotShared(t *testing.T) {
+func TestAVariableThatWasNotSharedLeavesNoVerdict(t *testing.T) {
 	t.Parallel()
-	require.Regexp(t, `warning: Captures: the program changes holders,`, withoutFaults(t, t.TempDir(), "Captures", true))
+	require.Regexp(t, `no verdict: the program changes holders,`, withoutFaults(t, t.TempDir(), "Captures", false))
 }
 
 func TestAHuntWithoutAVerdictContinuesAsProcesses(t *testing.T) {

@@ -130,7 +130,18 @@ func (h *goTest) tellWithoutSeeds(r *regression.Result) {
 		for _, line := range h.notShared() {
 			h.t.Log(line)
 		}
+		h.failsWithoutVerdict()
 	}
+}
+
+// failsWithoutVerdict fails a test that would pass, if a warning says that it did not look. A finding outranks that.
+func (h *goTest) failsWithoutVerdict() bool {
+	h.t.Helper()
+	why := h.test.NoVerdict()
+	if why != "" && !h.t.Failed() {
+		h.failFor(why)
+	}
+	return why != ""
 }
 
 // failFor fails the test. Why is empty if its findings have said that.

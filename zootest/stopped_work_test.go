@@ -304,10 +304,13 @@ func TestAPlanOfEngine12WaitsForNoOpenCall(t *testing.T) {
 		time.Sleep(time.Second)
 		p.Attempt("read", func() error { <-p.Context().Done(); return nil })
 	})
-	for engine, waits := range map[int]bool{12: false, 13: true} {
+	for engine, waits := range map[int]bool{12: false, 13: false, 14: true} {
 		plan := s.Draw(1)
 		plan.Faults, plan.Engine = nil, engine
 		out, _ := scenarios.Run(s, plan, scenarios.Options{})
 		require.Equal(t, waits, time.Duration(out.VirtualNS) > time.Minute, engine)
+		plan.StrictWaits = true
+		out, _ = scenarios.Run(s, plan, scenarios.Options{})
+		require.Equal(t, engine > 12, time.Duration(out.VirtualNS) > time.Minute, engine)
 	}
 }

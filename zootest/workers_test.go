@@ -111,7 +111,7 @@ func TestASkipInAProgramSkipsButHidesNoFinding(t *testing.T) {
 		{"SkipsInside", true, `(?s)warning: .*no database.*3 runs.*--- SKIP`},
 		{"SkipsAndFails", false, `the other client fails`},
 		{"SkipsInWorker", false, "neither fail nor skip"},
-		{"DropsProperty", true, `warning: DropsProperty: always "late": tested nothing`},
+		{"DropsProperty", false, `no verdict: always "late": tested nothing`},
 	} {
 		passed, output := victim(t, t.TempDir(), "^"+c.name+"$", "-zoobreak.shrink=0")
 		require.Equal(t, c.passes, passed, output)

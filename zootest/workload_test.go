@@ -357,16 +357,10 @@ func TestACompareAndSetThatNeverSucceedsGetsAWarning(t *testing.T) {
 	require.Equal(t, "CompareAndSet", out.Warnings[0].Subject)
 }
 
-func TestAReplicaThatDiffersIsAFindingOnlyWithAllChecks(t *testing.T) {
+func TestAReplicaThatDiffersIsAFinding(t *testing.T) {
 	c := storeCluster(laggingAt([]int{3}, time.Hour), false)
 	c.Servers[0].Count = 3
 	s := c.Scenario()
-	out := quietRun(s, scenarios.Options{})
-	require.Equal(t, outcome.Pass, out.Verdict, "%+v", out.Checks)
-	require.Len(t, out.Warnings, 1)
-	require.Equal(t, "replicas-agree", out.Warnings[0].Rule)
-
-	s.Settings.AllChecks = true
 	_, found := quietRun(s, scenarios.Options{}).Find("replicas-agree: they differ after the faults")
 	require.True(t, found)
 }

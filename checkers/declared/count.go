@@ -2,6 +2,7 @@ package declared
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
@@ -52,8 +53,33 @@ func Count(log *history.Log) recorded.Recipes {
 		}
 	}
 	n.Attempts = max(n.Attempts, waits)
+	if n.Acquisitions > 0 && !hasRivals(log) {
+		n.Unrivaled = n.Acquisitions
+	}
 	countLoad(log, &n)
 	return n
+}
+
+// hasRivals reports whether two clients have asked for one lock, or two threads of a client at the same time.
+func hasRivals(log *history.Log) bool {
+	latest := map[string]*history.Op{}
+	for i := range log.Ops {
+		op := &log.Ops[i]
+		if op.Kind != history.Acquire && op.Kind != history.Release {
+			continue
+		}
+		if before := latest[op.Name]; before != nil {
+			stillHeld := before.Kind == history.Acquire && before.Status == history.OK && op.Kind == history.Acquire
+			if before.Client != op.Client || stillHeld || before.Return > op.Call {
+				return true
+			}
+		}
+		latest[op.Name] = op
+	}
+	waitsElsewhere := func(f history.Fact) bool {
+		return f.Kind == history.AcquireBegan && latest[string(f.Path)] != nil && latest[string(f.Path)].Client != f.Client
+	}
+	return slices.ContainsFunc(log.Facts, waitsElsewhere)
 }
 
 func countFact(n *recorded.Recipes, kind history.FactKind) {
@@ -89,7 +115,7 @@ func Sum(a, b *recorded.Recipes) *recorded.Recipes {
 		return cmp.Or(a, b)
 	}
 	return &recorded.Recipes{
-		Attempts: a.Attempts + b.Attempts, Acquisitions: a.Acquisitions + b.Acquisitions,
+		Attempts: a.Attempts + b.Attempts, Acquisitions: a.Acquisitions + b.Acquisitions, Unrivaled: a.Unrivaled + b.Unrivaled,
 		Candidacies: a.Candidacies + b.Candidacies, Terms: a.Terms + b.Terms, Deposed: a.Deposed + b.Deposed,
 		Arrivals: a.Arrivals + b.Arrivals, Passes: a.Passes + b.Passes, Leaving: a.Leaving + b.Leaving, Left: a.Left + b.Left,
 		Puts: a.Puts + b.Puts, Enqueued: a.Enqueued + b.Enqueued, Processed: a.Processed + b.Processed,

@@ -31,6 +31,10 @@ func SumProperties(lists ...[]recorded.Property) (sum []recorded.Property) {
 			}
 			s := &sum[i]
 			s.Judged, s.Empty, s.Reused = s.Judged+p.Judged, s.Empty+p.Empty, s.Reused+p.Reused
+			s.Blank += p.Blank
+			if s.Similar == "" || p.Similar != "" && p.Similar < s.Similar {
+				s.Similar = p.Similar
+			}
 			s.Failed, s.Excusable = s.Failed+p.Failed, s.Excusable+p.Excusable
 			s.EndedFalse, s.Unreadable = s.EndedFalse+p.EndedFalse, s.Unreadable+p.Unreadable
 			s.Paths = recorded.ListOf(SumPaths(recorded.Items(s.Paths), recorded.Items(p.Paths)))
@@ -86,13 +90,36 @@ func Untested(n *recorded.Recipes) (all []history.Warning) {
 	}
 	for _, p := range recorded.Items(n.Properties) {
 		if remedy := remedyFor(p); remedy != "" {
-			all = append(all, history.Warning{Kind: warnings.PropertyUntested, Subject: fmt.Sprintf("%s: %s", p.Kind, p.Name), Message: describeProperty(p), Remedy: remedy})
+			all = append(all, history.Warning{Kind: kindFor(p), Subject: fmt.Sprintf("%s: %s", p.Kind, p.Name), Message: describeProperty(p), Remedy: remedy})
 		}
 	}
 	if more := len(all) - shownProperties; more > 0 {
-		all = append(all[:shownProperties], history.Warning{Kind: warnings.PropertyUntested, Subject: "~", Message: fmt.Sprintf("%d more properties were not fully tested", more)})
+		kind := warnings.PartlyTested
+		if slices.ContainsFunc(all[shownProperties:], func(w history.Warning) bool { return w.Kind == warnings.PropertyUntested }) {
+			kind = warnings.PropertyUntested
+		}
+		all = append(all[:shownProperties], history.Warning{Kind: kind, Subject: "~", Message: fmt.Sprintf("%d more properties were not fully tested", more)})
 	}
 	return all
+}
+
+// IsUntested reports whether a warning about a hunt may be one of those.
+func IsUntested(w history.Warning) bool {
+	kind, _, isNamed := strings.Cut(w.Subject, ": ")
+	ofProperty := isNamed && slices.Contains(propertyKinds, recorded.PropertyKind(kind)) || w.Subject == "~"
+	return ofProperty && (w.Kind == warnings.PropertyUntested || w.Kind == warnings.PartlyTested)
+}
+
+var propertyKinds = []recorded.PropertyKind{recorded.Always, recorded.Eventually, recorded.Within, recorded.Attempt}
+
+// kindFor gives no verdict for a property that no run has judged. One that read only missing nodes may be right, as "no dead
+// letters" is, unless its path looks mistyped or the programs wrote nothing.
+func kindFor(p recorded.Property) history.WarningKind {
+	readNothing := p.Empty > 0 && p.Kind != recorded.Within
+	if p.Judged > 0 || readNothing && p.Similar == "" && p.Blank < p.Empty {
+		return warnings.PartlyTested
+	}
+	return warnings.PropertyUntested
 }
 
 // remedyFor returns "" for a property that was fully tested.
@@ -102,6 +129,8 @@ func remedyFor(p recorded.Property) string {
 		return "log each statement as a message of its own, with double quotes around a name that has blanks"
 	case p.EndedFalse > 0:
 		return "let the program run on until the condition is true; if it is meant to be false at the end, do not state that"
+	case p.Judged == 0 && p.Similar != "":
+		return fmt.Sprintf("correct the path, if it means %s; if it must never exist, accept this warning", p.Similar)
 	case len(missingPaths(p)) > 0:
 		return "see whether the program gets far enough to create it; if it does, check the path and the chroot; if it must never exist, accept this warning"
 	case p.Reused > 0:

@@ -5,7 +5,7 @@
 // process and its time, on evidence from the history. Entries are grouped by signature only after that, so an excuse for one
 // hides no other. A hunt then checks that each entry was reported, accepted or excused.
 //
-// Owns: the kinds of rules, that table, the evidence for its rows, and what a strict test makes of a doubt.
+// Owns: the kinds of rules, that table, the evidence for its rows, and which doubts become findings.
 //
 // Does not own: which checkers fit a system, and which faults are long or late (scenarios); the evidence about holders and
 // waiters (checkers/internal/excuses); acceptances (checkers/verdict).

@@ -43,7 +43,6 @@ var reviews = []review{
 // Review rules again on the findings and the doubts of a run, with the evidence of its control runs.
 func Review(out *outcome.Outcome, c Controls) {
 	stoppedEarly.takeBack(out, c.lacksStopped)
-	c.quoteOwnFailures(out)
 	for _, row := range reviews {
 		if row.clears != nil {
 			reinstate(out, func(d outcome.Doubt) bool { return row.clears(c, d) })

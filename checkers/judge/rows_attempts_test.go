@@ -23,7 +23,7 @@ func TestAFailedCallIsExcusedUntilItsClientHasRecovered(t *testing.T) {
 		want       recorded.Ruling
 	}{
 		"in the fault":                {66, []int{30}, 30, "busy", recorded.Harmless},
-		"a programming error":         {66, []int{30}, 30, "KeyError: 'a'", recorded.Doubted},
+		"a programming error":         {66, []int{30}, 30, "KeyError: 'a'", recorded.Stands},
 		"in the recovery":             {66, []int{70, 75}, 75, "busy", recorded.Harmless},
 		"after the recovery":          {66, []int{70, 77}, 77, "busy", recorded.Stands},
 		"while its library backs off": {120, []int{70, 110}, 110, "busy", recorded.Harmless},

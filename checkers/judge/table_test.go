@@ -109,7 +109,7 @@ func TestATeardownCoversOnlyItsOwnTransactions(t *testing.T) {
 
 func TestAServerMayFailFastButNotByAMistake(t *testing.T) {
 	for _, after := range []recorded.Circumstance{recorded.DiskFailed, recorded.CallRefused, recorded.Restarting} {
-		for message, want := range map[string]recorded.Ruling{"OSError: no": recorded.Harmless, "KeyError: 'a'": recorded.Doubted} {
+		for message, want := range map[string]recorded.Ruling{"OSError: no": recorded.Harmless, "KeyError: 'a'": recorded.Stands} {
 			s := newStory()
 			crash := recorded.BackgroundCrash{Client: -1, Failure: recorded.Crash{Exit: "exit code 1", Message: message}}
 			s.log.End.ProvokedCrashes = []recorded.ProvokedCrash{{BackgroundCrash: crash, After: after, Main: true}}

@@ -4,13 +4,11 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -73,14 +71,4 @@ func TestAnEarlyStopExcusesWhatTheControlRunLacks(t *testing.T) {
 	assert.Equal(t, outcome.Fail, reviewed(Controls{AllRunning: vacant()}).Verdict)
 	assert.Equal(t, outcome.Fail, reviewed(Controls{AllRunning: &outcome.Outcome{Verdict: outcome.Unknown}}).Verdict)
 	assert.Equal(t, outcome.Fail, reviewed(Controls{Original: vacant()}).Verdict)
-}
-
-func TestAFailureOfOnlyTheControlRunIsOfLevel2(t *testing.T) {
-	failure := outcome.Finding{Rule: "attempt", Signature: "attempt: read"}
-	control := &outcome.Outcome{Verdict: outcome.Fail, Checks: []outcome.Check{{Findings: []outcome.Finding{failure}}}}
-	control.Ledger = []recorded.Entry{{Rule: failure.Rule, Signature: failure.Signature, Kind: recorded.OwnCheck, Ruling: recorded.Stands}}
-	out := stopsSecond("setData", "/plan").breaks(programs.LeaderElected, 1, "/a")
-	Review(out, Controls{AllRunning: control})
-	require.Len(t, out.Warnings, 1)
-	assert.Equal(t, warnings.Finding, warnings.ResultOf(out.Warnings[0].Kind))
 }

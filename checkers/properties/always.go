@@ -44,7 +44,7 @@ func (set Set) checkAlways(log *history.Log, c *outcome.Check) {
 			report(c, *e.panicked)
 		}
 		tally := e.tally(states)
-		tally.Paths = e.namedPaths(log)
+		e.describePaths(&tally, log)
 		c.Properties = append(c.Properties, tally)
 		e.finish(!e.holds())
 	}

@@ -147,7 +147,7 @@ func (set Set) treeConditions(log *history.Log, end *history.Fact) (all []*condi
 	for i, e := range functions {
 		all[i].tally = e.tally(1)
 		if end.Seq != held.Endless { // a run that still waits needs no paths
-			all[i].tally.Paths = e.namedPaths(log)
+			e.describePaths(&all[i].tally, log)
 		}
 		if e.panicked != nil {
 			all[i].finding, all[i].ended = *e.panicked, true

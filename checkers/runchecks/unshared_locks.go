@@ -14,14 +14,14 @@ import (
 func UnsharedLocks(log *history.Log, findings []outcome.Finding) []history.Warning {
 	if names := privateLockNames(log); len(names) > 1 {
 		return []history.Warning{{
-			Kind: warnings.LockUnshared, Subject: "names",
+			Kind: warnings.InputSuspect, Subject: "names",
 			Message: fmt.Sprintf("each client declares a lock of another name, such as %q and %q, so mutual exclusion is not checked", names[0], names[1]),
 			Remedy:  "declare the name of the lock, which is the same in all clients, and not that of the client",
 		}}
 	}
 	if slices.ContainsFunc(findings, func(f outcome.Finding) bool { return f.Rule == "ME-belief" && overlapInIsolation(log, f.Evidence) }) {
 		return []history.Warning{{
-			Kind: warnings.LockUnshared, Subject: "hosts",
+			Kind: warnings.InputSuspect, Subject: "hosts",
 			Message: "two clients got the lock at their first attempt, before any process had made a connection, so each may have locked something of its own",
 			Remedy:  "keep a lock file in one of the role's volumes; each process has its own host, with its own /tmp and localhost",
 		}}

@@ -9,7 +9,7 @@
 //
 // Does not own: the verdict of one run (history/outcome), or counting runs (hunt).
 //
-// May import: history, history/outcome, sim/fault.
+// May import: history, history/outcome, history/warnings, sim/fault.
 //
 // Start reading at: Decide.
 package verdict

@@ -3,6 +3,9 @@ package verdict
 import (
 	"maps"
 	"slices"
+
+	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Tested is how much the runs of a hunt have tested.
@@ -43,7 +46,17 @@ func (g Gap) String() string {
 	return g.Subject
 }
 
-// Gaps returns those of a hunt as a whole, in the order of their kinds. The named checkers count even if no run has used them.
+// Warning returns the name by which a test accepts the gap. One without any run has none.
+func (g Gap) Warning() history.Warning {
+	kinds := map[GapKind]history.WarningKind{
+		IncompleteRecipe: warnings.RunUndecided, NoConclusiveRun: warnings.RunUndecided,
+		IdleChecker: warnings.PropertyUntested, UnfiredFault: warnings.FaultUntested,
+	}
+	return history.Warning{Kind: kinds[g.Kind]}
+}
+
+// Gaps returns those of a hunt as a whole that are not accepted, in the order of their kinds.
+// The named checkers count even if no run has used them.
 func (r Result) Gaps(checkers ...string) (all []Gap) {
 	if r.Runs == 0 {
 		return []Gap{{Kind: NoRuns}}
@@ -63,5 +76,5 @@ func (r Result) Gaps(checkers ...string) (all []Gap) {
 	for _, unfired := range r.Faults.Gaps() {
 		all = append(all, Gap{UnfiredFault, unfired})
 	}
-	return all
+	return slices.DeleteFunc(all, func(g Gap) bool { return r.accepts(g.Warning()) })
 }

@@ -2,9 +2,8 @@ package verdict
 
 import "slices"
 
-// GoTest has every rule by which the verdict of a Go test differs from that of a command. A test has no third outcome, so it
-// passes although seeds are left at its timeout, up to half of its runs are undecided, a kind of fault never fired, or a
-// built-in checker examined nothing.
+// GoTest has every rule by which the verdict of a Go test differs from that of a command. It passes although seeds
+// are left at its timeout, or a built-in checker examined nothing. Faults that never fired are left to its warnings.
 type GoTest struct {
 	Checkers []string // that the test has added
 	// Expect, if set, is the only question of the hunt: it passes if a finding matches, unless a property has thrown.
@@ -22,7 +21,7 @@ func (t GoTest) Decide(results []Result) Verdict {
 	}
 	excused := slices.Clone(results)
 	for i := range excused {
-		excused[i].Tolerant, excused[i].Missing, excused[i].Hollow = true, 0, nil
+		excused[i].Missing, excused[i].Hollow = 0, nil
 	}
 	for _, gap := range t.Gaps(results) {
 		excused = append(excused, Result{Hollow: []string{gap.String()}})

@@ -16,14 +16,15 @@ func TestTheVerdictOfAGoTest(t *testing.T) {
 		want   verdict.Status
 	}{
 		"seeds are left":           {func(r *result) { r.Missing = 5 }, verdict.Pass},
-		"half are undecided":       {func(r *result) { r.Undecided = 10 }, verdict.Pass},
-		"most are undecided":       {func(r *result) { r.Undecided = 11 }, verdict.Undecided},
+		"a tenth are undecided":    {func(r *result) { r.Undecided = 2 }, verdict.Pass},
+		"more are undecided":       {func(r *result) { r.Undecided = 3 }, verdict.Undecided},
 		"an unfired fault":         {func(r *result) { r.Faults.All = map[string]outcome.Totals{"reset": {Armed: 20}} }, verdict.Pass},
 		"a built-in check is idle": {func(r *result) { r.Tested.Examined["effects"] = 0 }, verdict.Pass},
 		"its own check is unused":  {func(r *result) { r.Tested.Examined = nil }, verdict.Undecided},
 		"the same in a few runs":   {func(r *result) { r.Tested.Examined, r.Runs = nil, 3 }, verdict.Pass},
 		"nothing is conclusive":    {func(r *result) { r.Tested.Conclusive = 0 }, verdict.Undecided},
 		"an incomplete recipe":     {func(r *result) { r.Tested.Incomplete = []string{"a lock"} }, verdict.Undecided},
+		"that is accepted":         {func(r *result) { r.Tested.Conclusive, r.Accepted = 0, []string{"run-undecided"} }, verdict.Pass},
 		"a violation":              {func(r *result) { r.Violated = []string{"a"} }, verdict.Fail},
 		"a replay differs":         {func(r *result) { r.Mismatches = 1 }, verdict.Invalid},
 	} {

@@ -38,6 +38,9 @@ type Unfired struct {
 	Vacuous bool // the hunt cannot pass for it
 }
 
+// Blinds reports whether the user has asked for the fault, and it has missed too often for chance even in a short test.
+func (u Unfired) Blinds() bool { return u.Vacuous && u.Asked && u.Totals.Armed > fewPlanned }
+
 func (u Unfired) String() string {
 	switch t := u.Totals; {
 	case t.Fired > 0:

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
 // Result is what is known of one thing that was tested: a scenario, a saved plan, or a hunt as a whole.
@@ -29,8 +30,10 @@ type Result struct {
 	MissedCanary string
 	// Unreadable says why the input could not be run.
 	Unreadable string
-	// Tolerant lets it pass with up to half of its runs undecided. A Go test has no third outcome to report them with.
-	Tolerant bool
+	// Blind has the warnings which say that the test did not look at what it declared or asked for.
+	Blind []history.Warning
+	// Accepted has the patterns of the test. One that names a cause of no verdict removes it.
+	Accepted []string
 
 	// These are set for a hunt as a whole.
 	Faults   Faults
@@ -93,6 +96,7 @@ const (
 	Incomplete    Cause = "incomplete"
 	UndecidedRuns Cause = "undecided-runs"
 	Vacuous       Cause = "vacuous"
+	Blind         Cause = "untested" // a warning of a kind that gives no verdict
 )
 
 // Decide returns the worst verdict of the results, with the reasons of all that share it.
@@ -136,12 +140,24 @@ func (r Result) decide(object objector) {
 			object(Fail, NotViolated, fmt.Sprintf("%s is expected to be violated, but none of %d runs violates it", rule, r.Runs))
 		}
 	}
-	if r.Undecided > 0 && (!r.Tolerant || 2*r.Undecided > r.Runs) {
+	if TooMany(r.Undecided, r.Runs) && !r.accepts(history.Warning{Kind: warnings.RunUndecided}) {
 		object(Undecided, UndecidedRuns, fmt.Sprintf("runs that are undecided: %d", r.Undecided))
 	}
 	for _, gap := range r.Hollow {
 		object(Undecided, Vacuous, gap)
 	}
+	for _, w := range r.Blind {
+		object(Undecided, Blind, w.Message)
+	}
+}
+
+// TooMany reports whether so many runs that tested nothing leave a hunt without a verdict: all, or over a tenth and at least three.
+func TooMany(untested, runs int) bool {
+	return untested > 0 && untested >= runs || untested >= 3 && 10*untested > runs
+}
+
+func (r Result) accepts(w history.Warning) bool {
+	return slices.ContainsFunc(r.Accepted, func(pattern string) bool { return warnings.Accepts(pattern, w) })
 }
 
 func (r Result) checkTrust(object objector) {

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
@@ -22,9 +23,13 @@ func TestDecide(t *testing.T) {
 		{"clean", results{{Runs: 3}}, 0, ""},
 		{"a finding", results{{Runs: 3, Violated: a}}, 1, verdict.Violation},
 		{"a finding, and gaps", results{{Runs: 3, Violated: a, Undecided: 1, Hollow: gap, Missing: 2, CutShort: true}}, 1, verdict.Violation},
-		{"an undecided run", results{{Runs: 3, Undecided: 1}}, 2, verdict.UndecidedRuns},
-		{"half undecided in a Go test", results{{Runs: 4, Undecided: 2, Tolerant: true}}, 0, ""},
-		{"most undecided in a Go test", results{{Runs: 4, Undecided: 3, Tolerant: true}}, 2, verdict.UndecidedRuns},
+		{"two of four undecided", results{{Runs: 4, Undecided: 2}}, 0, ""},
+		{"a tenth undecided", results{{Runs: 30, Undecided: 3}}, 0, ""},
+		{"over a tenth undecided", results{{Runs: 29, Undecided: 3}}, 2, verdict.UndecidedRuns},
+		{"both undecided", results{{Runs: 2, Undecided: 2}}, 2, verdict.UndecidedRuns},
+		{"accepted as undecided", results{{Runs: 4, Undecided: 3, Accepted: []string{"run-undecided"}}}, 0, ""},
+		{"a test that did not look", results{{Runs: 4, Blind: []history.Warning{{Message: "no rival"}}}}, 2, verdict.Blind},
+		{"a finding beside that", results{{Runs: 4, Violated: []string{"a"}, Blind: []history.Warning{{}}}}, 1, verdict.Violation},
 		{"vacuous", results{{Runs: 3, Hollow: gap}}, 2, verdict.Vacuous},
 		{"a missing shard", results{{Runs: 3, Missing: 3}}, 2, verdict.Incomplete},
 		{"unconfirmed", results{{Runs: 3, Violated: a, Mismatches: 2}}, 70, verdict.Mismatch},

@@ -61,9 +61,9 @@ func TestAServerThatAnswersWith202(t *testing.T) {
 		{"drops", "", "", "its add was answered with 202", 64},
 		{"drops", ", success: 202", "", "rule SET-lost", 1},
 		{"drops", "", "expects: SET-lost", "rule SET-lost", 0},
-		{"drops", "", accepted, "warning: the data is wrong", 0},
+		{"drops", "", accepted, "no verdict: the data is wrong", 2},
 		{"keeps mixed", "", "", "1 seed passed", 0},
-		{"drops mixed", "", "", "warning: calls that were answered with 202", 0},
+		{"drops mixed", "", "", "no verdict: calls that were answered with 202", 2},
 		{"drops mixed", "", "expects: SET-lost", "rule SET-lost", 0},
 	} {
 		file := fmt.Sprintf(acceptingScenario, c.server, c.fields, c.more)

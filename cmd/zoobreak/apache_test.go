@@ -98,9 +98,6 @@ func TestApacheWithoutALoggerGetsAWarning(t *testing.T) {
 	assert.Contains(t, r.out+r.err, "server-log cannot work on Apache ZooKeeper 3.8.0 without a logger")
 	assert.Contains(t, r.out, "not checked: server-log")
 	assert.NotRegexp(t, `check +server-log`, r.out)
-
-	r = run(t, exec.Command(binary, append(args, "--strict=2")...))
-	assert.Equal(t, 1, r.code, r.out+r.err)
 }
 
 func TestAMissingInstallationOfApacheIsOneSentence(t *testing.T) {

@@ -131,6 +131,9 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 // invoke checks the settings, and publishes them.
 func (f *programFlags) invoke(c *cobra.Command, v invocation, alone bool) error {
 	f.clients = 3
+	if flag := c.Flags().Lookup("framework"); flag != nil && flag.Value.String() == "pytest" {
+		f.clients = 1
+	}
 	if alone {
 		v.Has, v.Lacks = v.Has|settings.Existing, settings.Servers
 		if err := f.removeEnsemble(c); err != nil {

@@ -22,6 +22,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -36,8 +37,9 @@ func (f huntFlags) pool(c *cobra.Command, hunted []*scenarios.Scenario) (*worker
 		if err == nil {
 			return pool, tally, nil
 		}
-		warnNow(c.ErrOrStderr(), warnings.ToolchainLimit, "no code coverage, so only server states guide the search: %v", err)
-		if err := refuseIfStrict(history.Warning{Kind: warnings.ToolchainLimit, Subject: "cover"}, hunted); err != nil {
+		warnNow(c.ErrOrStderr(), warnings.MachineLimit, "no code coverage, so only server states guide the search: %v", err)
+		asked := func(settings.Settings) bool { return c.Flags().Changed("cover") }
+		if err := withoutMode(history.Warning{Kind: warnings.ToolchainLimit, Subject: "cover"}, hunted, asked); err != nil {
 			return nil, nil, err
 		}
 	}

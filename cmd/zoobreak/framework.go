@@ -164,7 +164,7 @@ func (t *frameworkTest) show(x *regression.Result, err error) error {
 	case x.Seeds != nil:
 		return t.showSeeds(x)
 	case x.Status == verdict.Undecided:
-		r.Headline = "nothing was tested: " + r.pending[len(r.pending)-1].Message
+		r.Headline = "no verdict: nothing was tested: " + r.pending[len(r.pending)-1].Message
 	case x.Why != "":
 		r.Headline = x.Why
 	}

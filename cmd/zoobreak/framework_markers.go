@@ -32,7 +32,7 @@ func (t *frameworkTest) readMarkers(s hunt.Summary) {
 		case a.Name != endsEarlyMarker:
 			continue
 		case 2*a.True > s.Runs*t.scenario.Clients:
-			t.result.warn(warnings.FaultUntested, "", "%s %s; repeat its work for ten seconds or more", t.test.name, a.Name)
+			t.result.warn(warnings.PartlyTested, "", "%s %s; repeat its work for ten seconds or more", t.test.name, a.Name)
 		}
 		if s.Scope != nil {
 			s.Scope.Forget(a)

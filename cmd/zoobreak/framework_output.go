@@ -67,12 +67,24 @@ type testResult struct {
 
 	report    strings.Builder   // becomes Report
 	pending   []reports.Warning // until the test's acceptances have been applied
-	whyNoPass string            // about a warning that fails a strict test; it may be shown before there is a verdict
+	whyNoPass string            // about a warning that fails the test; it may be shown before there is a verdict
 }
 
 type typedWarning struct {
 	reports.Warning
-	Group warnings.Result `json:"group"`
+	Result warnings.Result `json:"result"`
+	Group  string          `json:"group"`
+}
+
+// groupOf says whether a warning is about the program or about the test, in the words of the protocol.
+func groupOf(w history.Warning) string {
+	switch {
+	case warnings.IsOfProgram(w):
+		return "may-be-a-bug"
+	case w.Verbose:
+		return "note"
+	}
+	return "weakens-the-test"
 }
 
 // Error lets a result return through the functions that wrap a command, to printResult.
@@ -90,11 +102,11 @@ func (r *testResult) warn(kind history.WarningKind, subject, format string, args
 	r.pending = append(r.pending, regression.Warning(kind, subject, format, args...))
 }
 
-// showWarnings adds the pending ones that the test does not accept. A strict test may fail on them.
+// showWarnings adds the pending ones that the test does not accept. They may fail it, or leave it without a verdict.
 func (r *testResult) showWarnings(t *regression.Test) {
 	for _, w := range t.Shown(r.pending...) {
 		r.Warnings = append(r.Warnings, strings.Join(regression.WarningLines(w, t.Verbose), "\n"))
-		r.Typed = append(r.Typed, typedWarning{w, w.Result()})
+		r.Typed = append(r.Typed, typedWarning{w, w.Result(), groupOf(w.Warning)})
 		if why := t.FailsOn(w); why != "" && r.whyNoPass == "" {
 			r.whyNoPass = why + ": " + w.Message
 		}
@@ -103,6 +115,17 @@ func (r *testResult) showWarnings(t *regression.Test) {
 	if r.Verdict == testPassed && r.whyNoPass != "" {
 		r.conclude(testFailed, "%s", r.whyNoPass)
 	}
+	if why := t.NoVerdict(); r.Verdict == testPassed && why != "" {
+		r.leaveUndecided(why)
+	}
+}
+
+// leaveUndecided takes a printable text whose first line says "no verdict", and why.
+func (r *testResult) leaveUndecided(why string) {
+	headline, rest, _ := strings.Cut(why, "\n")
+	r.Verdict, r.Headline = testUndecided, headline
+	r.report.Reset()
+	fmt.Fprintln(&r.report, rest)
 }
 
 // printResult prints how a test has ended, which is a *testResult or an error, and returns the exit code.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"path/filepath"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/warnings"
@@ -38,8 +39,8 @@ func (t *frameworkTest) showSeeds(x *regression.Result) error {
 	case x.Status == verdict.Fail:
 		r.conclude(testFailed, "%s", x.Why)
 	case x.Status == verdict.Undecided:
-		r.conclude(testUndecided, "the hunt has no verdict: %s", v.Explain(false))
-		fmt.Fprintln(&r.report, printable.Lines(x.Why))
+		r.Headline, _, _ = strings.Cut(x.Why, "\n")
+		fmt.Fprintln(&r.report, printable.Lines(strings.TrimPrefix(x.Why, r.Headline+"\n")))
 		printNeverHeld(&r.report, r.Declared)
 	case !r.skipsItself():
 		t.pass(x)
@@ -54,7 +55,7 @@ func (t *frameworkTest) pass(x *regression.Result) {
 		s.Scope = s.Scope.InFramework(t.scenario.programRole())
 	}
 	if x.FaultsOff {
-		r.warn(warnings.PartlyTested, "", "no fault was injected and no saved plan was run, as asked")
+		r.warn(warnings.FaultsOff, "", "no fault was injected and no saved plan was run, as asked")
 	}
 	r.showWarnings(x.Test)
 	p := x.Pass()

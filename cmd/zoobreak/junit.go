@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
@@ -88,7 +89,7 @@ func verdictTest(v verdict.Verdict, summary hunt.Summary) export.Test {
 	if v.Reasons[0].Cause == verdict.Incomplete && summary.Stopped == hunt.AtFinding && summary.Verdict().Status == verdict.Fail {
 		return export.Test{Name: t.Name, Skipped: t.Error} // another suite has the failure
 	}
-	t.Error = "no verdict: " + t.Error
+	t.Error, t.Type = "no verdict: "+t.Error, string(warnings.NoVerdict)
 	for _, u := range summary.Undecided {
 		t.Error += fmt.Sprintf("; a limit of the simulator, first with seed %v of %s: %v", u.Seed, u.Scenario, u.Limit)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/habits"
 	"github.com/zoobreak/zoobreak/checkers/invariants"
 	"github.com/zoobreak/zoobreak/checkers/rulebook"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/explain"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
@@ -28,7 +29,8 @@ type item struct {
 	Exact   *bool  `json:"exact,omitempty"` // scenarios
 	Naive   *bool  `json:"naive,omitempty"` // recipes
 
-	Group warnings.Result `json:"group,omitempty"` // warnings
+	Result warnings.Result `json:"result,omitempty"` // warnings
+	Group  string          `json:"group,omitempty"`
 
 	// FoldedInto names the general scenario that replaces this one. Only the JSON list has such scenarios, since scripts may expect them.
 	FoldedInto string `json:"folded_into,omitempty"`
@@ -199,7 +201,7 @@ func listRules() (items []item) {
 
 func listWarnings() (items []item) {
 	for _, row := range warnings.Rows() {
-		items = append(items, item{Name: string(row.Kind), Summary: row.Result.Phrase() + ": " + row.Meaning, Group: row.Result})
+		items = append(items, item{Name: string(row.Kind), Summary: row.Result.Phrase() + ": " + row.Meaning, Result: row.Result, Group: groupOf(history.Warning{Kind: row.Kind})})
 	}
 	return items
 }

@@ -70,7 +70,7 @@ func TestCrashesBelowTheMainProcess(t *testing.T) {
 		script, checks, want string
 		code                 int
 	}{
-		{thread, "", "background-crash is violated", 0},
+		{thread, "", "A thread of app crashed: ZeroDivisionError", 1},
 		{thread + " 2>/tmp/log", all, "A thread of app crashed: ZeroDivisionError", 1},
 		{`python3 -c 'import os; os.wait() if os.fork() else 1/0'`, all, "A child process of app crashed: ZeroDivisionError", 1},
 		{`python3 -c 1/0 &`, all, "A child process of app crashed: ZeroDivisionError", 1},

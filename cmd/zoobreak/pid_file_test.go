@@ -22,7 +22,7 @@ const strictServer = `roles:
 probe: 'true'
 `
 
-func TestABlankPIDFileIsAWarningUnlessAllChecksAreOn(t *testing.T) {
+func TestABlankPIDFileIsRemovedUnlessAllChecksAreOn(t *testing.T) {
 	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {
 		return

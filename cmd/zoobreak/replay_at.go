@@ -222,7 +222,7 @@ func hold(c *cobra.Command, l stoppedLine, hosts []trap.Host) error {
 	for _, h := range hosts {
 		processes, err := h.Hold()
 		if err != nil {
-			warnNow(c.ErrOrStderr(), warnings.ToolchainLimit, "a debugger may be unable to attach to %s: %v", cmp.Or(h.HostName, h.Name), err)
+			warnNow(c.ErrOrStderr(), warnings.MachineLimit, "a debugger may be unable to attach to %s: %v", cmp.Or(h.HostName, h.Name), err)
 		}
 		l.Processes = append(l.Processes, processesOf(h, secret.Without(h.Secrets, processes), true)...)
 	}

@@ -33,7 +33,7 @@ func replayWithFaults(t *testing.T, dir string, zoobreak func(...string) result,
 	}
 }
 
-func TestAReplayWarnsOfAnErrorThatIsLoggedOnlyWithFaults(t *testing.T) {
+func TestAReplayFailsOnAnErrorThatIsLoggedOnlyWithFaults(t *testing.T) {
 	slowtest.EndToEnd(t)
 	dir, zoobreak := programsIn(t, map[string]string{
 		"s.yaml": "{roles: [{name: app, command: sh app.sh}], faults: {kinds: [pause]}, duration: 10s}",
@@ -44,8 +44,7 @@ func TestAReplayWarnsOfAnErrorThatIsLoggedOnlyWithFaults(t *testing.T) {
 	})
 	replay := replayWithFaults(t, dir, zoobreak, `[{"kind": "pause", "who": "client 1", "at": "2500ms", "for": "3s"}]`)
 	const warning = "only with faults, client A logs a programming error: KeyError"
-	require.Contains(t, replay().out, warning)
-	r := replay("--strict")
+	r := replay()
 	require.Equal(t, 1, r.code, r.out+r.err)
 	require.Contains(t, r.out, warning)
 

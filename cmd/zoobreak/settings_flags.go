@@ -44,7 +44,7 @@ func (f *settingFlags) add(name, text string) {
 	f.entries = append(f.entries, settings.Entry{Name: name, Value: text, Source: f.source, Spelling: prefix + name})
 }
 
-// addStoredLevel lets a plan that has failed at level 2 of strict replay at that level. Level 1 needs its flag, as released.
+// addStoredLevel lets a plan that has failed with strict=2 replay with it.
 func (f *settingFlags) addStoredLevel(path string) {
 	const name, level = "strict", "2"
 	if info, err := os.Stat(hunt.PlanPath(path)); err == nil && !info.Mode().IsRegular() { // a pipe can be read only once

@@ -199,7 +199,7 @@ func TestTheTableHasEveryStrategy(t *testing.T) {
 	require.Equal(t, search.Names(), settings.Strategies)
 }
 
-func TestALostModeFailsATestOnlyAtLevel2(t *testing.T) {
+func TestALostModeLeavesATestWithoutAVerdict(t *testing.T) {
 	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {
 		return
@@ -208,9 +208,10 @@ func TestALostModeFailsATestOnlyAtLevel2(t *testing.T) {
 	run := func(args ...string) result {
 		return zoobreak(append(args, "--warn=toolchain-limit=no thread is slow", "--seeds=1", "--no-ensemble", "--finish", "--", "sh", "ok.sh")...)
 	}
-	assert.Contains(t, fmt.Sprint(resultOfTest(t, run, 0, "--strict")["warnings"]), "no thread is slow")
-	assert.Contains(t, resultOfTest(t, run, 1, "--strict=2")["headline"], "no thread is slow")
-	resultOfTest(t, run, 0, "--strict=2", "--accept=toolchain-limit")
+	r := resultOfTest(t, run, 2)
+	assert.Equal(t, "no verdict: no thread is slow", r["headline"])
+	assert.Contains(t, r["report"], `"toolchain-limit"`)
+	resultOfTest(t, run, 0, "--accept=toolchain-limit")
 }
 
 func TestAFindingOfLevel2ReplaysAtThatLevel(t *testing.T) {

@@ -37,9 +37,7 @@ func TestWhatAPythonServiceDeclaresIsCheckedUntilTheEnd(t *testing.T) {
 				return
 			}
 			require.NoError(t, os.WriteFile(filepath.Join(l.dir, "p.json"), fmt.Appendf(nil, plan, c.fault, engine.Latest), 0o666))
-			r := l.zoobreak("replay", "--strict", "p.json")
-			require.Zero(t, r.code, r.out+r.err)
-			r = l.zoobreak("replay", "--strict=2", "p.json")
+			r := l.zoobreak("replay", "p.json")
 			if c.says == "" {
 				assert.Zero(t, r.code, r.out+r.err)
 			} else {

@@ -69,6 +69,9 @@ func TestNoStatementIsDroppedInSilence(t *testing.T) {
 		case p.now <= faultsEnd:
 			says = `eventually "ok": (tested nothing|judged)`
 		}
+		if code == 0 && strings.Contains(r.out, `eventually "ok": tested nothing`) {
+			code = 2
+		}
 		seen[says] = true
 		require.Equal(t, code, r.code, "%s\n%s", script, r.out+r.err)
 		require.Regexp(t, says, r.out+r.err, script)

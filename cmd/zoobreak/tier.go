@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/exact/overlay"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -72,7 +73,7 @@ func exactlyAfter(first func(), c *cobra.Command, chosen ...*scenarios.Scenario)
 	if err := fallBack(t, why); err != nil {
 		return err
 	}
-	return refuseIfStrict(tierBLost(why), chosen)
+	return withoutMode(tierBLost(why), chosen, func(x settings.Settings) bool { return x.Strict })
 }
 
 // onlyInTierB is what a program loses on the stock runtime.
@@ -88,7 +89,7 @@ func fallBack(t tier, why error) error {
 }
 
 func warnOfFallBack(why error) {
-	warnNow(os.Stderr, warnings.ToolchainLimit, "running on the stock Go runtime, without %s: %v", onlyInTierB, why)
+	warnNow(os.Stderr, warnings.MachineLimit, "running on the stock Go runtime, without %s: %v", onlyInTierB, why)
 }
 
 // tierBLost returns the warning of each test that falls back. It leaves out the compiler's errors, which fallBack prints once.

@@ -19,7 +19,7 @@ func TestTierBIsNotGivenUpSilently(t *testing.T) {
 	require.Equal(t, 0, r.code, r.err)
 	require.Equal(t, "zoobreak: warning: running on the stock Go runtime, without exact replays, simulated net and os, "+
 		"and the pauses, kills, clock faults and slowness of Go programs: "+why+
-		"\n  Kind:     toolchain-limit (weakens the test)\n", r.err)
+		"\n  Kind:     machine-limit (note)\n", r.err)
 	require.Contains(t, r.out, "stock Go runtime")
 	r = zoobreak(t, "run", "lock-calm", "--seed", "1", "--tier", "B")
 	require.Equal(t, 64, r.code)
@@ -54,7 +54,7 @@ func TestTestsAreToldThatTierBIsLost(t *testing.T) {
 	require.Equal(t, "told: \n", zoobreak(t, "test", "--tier", "A", ".").out, "nothing is lost by choice")
 }
 
-func TestAModeThatALaterGoLacksFailsOnlyAtLevel2(t *testing.T) {
+func TestAModeThatALaterGoLacksLeavesAStrictHuntWithoutAVerdict(t *testing.T) {
 	useALaterGo(t)
 	for warning, args := range map[string][]string{
 		"slowness of Go programs: go1.99.0 is not supported": {"hunt", "lock-calm", "--seeds", "1..1", "--workers", "1"},
@@ -63,7 +63,7 @@ func TestAModeThatALaterGoLacksFailsOnlyAtLevel2(t *testing.T) {
 		for _, c := range []struct {
 			strict, accept string
 			code           int
-		}{{"1", "", 0}, {"2", "", 64}, {"2", "toolchain-limit", 0}} {
+		}{{"1", "", 2}, {"2", "", 2}, {"1", "toolchain-limit", 0}} {
 			t.Setenv("ZOOBREAK_STRICT", c.strict)
 			t.Setenv("ZOOBREAK_ACCEPT", c.accept)
 			r := zoobreak(t, args...)

@@ -7,16 +7,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// assertUnhandled checks that a hunt passes with warnings that have the texts, and fails if it is strict.
+// assertUnhandled checks that a run without settings fails on exceptions that have the texts.
 func (l *libraryTest) assertUnhandled(texts ...string) {
-	r := l.zoobreak("hunt", "--seeds", "1..3", "--clients", "1", "--workers", "1", "--no-faults")
-	require.Zero(l, r.code, r.out+r.err)
+	r := l.zoobreak("run", "--clients", "1", "--no-faults")
+	require.Equal(l, 1, r.code, r.out+r.err)
 	for _, text := range texts {
 		assert.Contains(l, r.out+r.err, text)
 	}
 	assert.NotContains(l, r.out+r.err, "taken care of")
-	out, _ := l.huntOnce("--strict")
-	assert.Contains(l, out, "background-crash")
+	assert.Contains(l, r.out, "background-crash")
 }
 
 func TestTheDeadTasksOfAnExecutorAreNamed(t *testing.T) {
@@ -26,18 +25,17 @@ func TestTheDeadTasksOfAnExecutorAreNamed(t *testing.T) {
 	}
 }
 
-func TestAnExceptionThatTheJDKDropsIsADoubtOfLevel2(t *testing.T) {
+func TestAnExceptionThatTheJDKDropsIsAFinding(t *testing.T) {
 	l := enterLibrary(t, []string{"/usr/bin/javac"}, "java", "-cp", "classes", "Batches")
 	if l == nil {
 		return
 	}
 	l.addSource("Batches.java")
-	r := l.zoobreak("run", "--no-ensemble", "--clients", "1", "--no-faults", "--finish", "--strict")
-	require.Zero(t, r.code, r.out+r.err)
-	assert.Regexp(t, "(?s)warning: .*dropped by invokeAll.*warning: .*dropped by invokeAny", r.out+r.err)
+	r := l.zoobreak("run", "--clients", "1", "--no-faults", "--finish")
+	require.Equal(t, 1, r.code, r.out+r.err)
+	assert.Contains(t, r.out+r.err, "dropped by invokeAll")
+	assert.Contains(t, r.out+r.err, "dropped by invokeAny")
 	assert.NotContains(t, r.out+r.err, "taken care of")
-	r = l.zoobreak("run", "--no-ensemble", "--clients", "1", "--no-faults", "--finish", "--strict=2")
-	assert.Equal(t, 1, r.code, r.out+r.err)
 }
 
 func TestAMainThreadThatOthersOutliveIsNamed(t *testing.T) {
@@ -61,7 +59,7 @@ func TestTheMainThreadsFailureIsToldFromALikeOneBelowIt(t *testing.T) {
 	} {
 		l.program = []string{"python3", "alike.py", c.first, c.ownFailure, c.moment}
 		r := l.zoobreak("run", "--clients", "1", "--no-faults")
-		assert.Regexp(t, "warning: .*AssertionError: "+below, r.out+r.err, c)
+		assert.Regexp(t, "AssertionError: "+below, r.out+r.err, c)
 		if c.ownFailure == "" {
 			assert.Zero(t, r.code, r.out+r.err)
 		} else {
@@ -81,7 +79,7 @@ func TestAnAbortHidesNoEarlierException(t *testing.T) {
 		for _, moment := range []string{"start", "sigterm"} {
 			l.program = []string{"python3", "alike.py", first, "abort", moment}
 			r := l.zoobreak("run", "--clients", "1", "--no-faults")
-			assert.Regexp(t, "warning: .*AssertionError: the audit has failed", r.out+r.err)
+			assert.Regexp(t, "AssertionError: the audit has failed", r.out+r.err)
 			assert.Contains(t, r.out, "client A ends with signal 6")
 		}
 	}

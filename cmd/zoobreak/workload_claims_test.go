@@ -118,16 +118,13 @@ func TestAFindingNamesARoleWhoseFilesWereNotOnADisk(t *testing.T) {
 	}
 }
 
-func TestAnOptionalRuleIsAFindingOnlyWithAllChecks(t *testing.T) {
+func TestReplicasThatDifferAreAFinding(t *testing.T) {
 	runFile := withRedis(t)
 	if runFile == nil {
 		return
 	}
 	unreplicated := strings.Replace(syncedRedis, "disk: true", "count: 2\n    disk: true", 1) + noFaults + strings.Replace(redisSet, "redis1 smembers", "$HOST smembers", 1)
 	r := runFile(unreplicated, "--seed", "1")
-	assert.Zero(t, r.code, r.out+r.err)
-	assert.Contains(t, r.out, "warning: replicas-agree is violated: redis2 still lacks")
-	r = runFile(unreplicated+"checks: all\n", "--seed", "1")
 	assert.Equal(t, 1, r.code, r.out+r.err)
 	assert.Contains(t, r.out, "gets 0 values from a read of everything at redis2")
 }
@@ -164,7 +161,7 @@ func TestTheCallsOfTransactionsAreCheckedToo(t *testing.T) {
 		want           string
 	}{
 		{syncedRedis, "pass", 0, "1 seed passed"},
-		{onVolume, "pass", 0, "warning: this test cannot show a lost write"},
+		{onVolume, "pass", 2, "no verdict: this test cannot show a lost write"},
 		{syncedRedis, `calls.append("flushall")`, 64, "reads back none of its"},
 		{syncedRedis, `if "1001" in text: print(id, "ok", [], flush=True); continue`, 64, `"value":1001`},
 	} {

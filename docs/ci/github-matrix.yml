@@ -9,6 +9,8 @@ permissions:
   contents: read
 env:
   HUNT: recipe-lock --seeds ${{ github.run_number }}000001..${{ github.run_number }}200000 # new seeds each night
+  # The git URL of your copy of zoobreak.
+  CLONE: ${{ vars.ZOOBREAK_CLONE_URL }}
 jobs:
   hunt:
     runs-on: ubuntu-latest
@@ -36,18 +38,19 @@ jobs:
             !~/.cache/zoobreak/images
           key: zoobreak-${{ github.run_id }}-${{ github.run_attempt }}-${{ matrix.shard }}
           restore-keys: zoobreak-
-      # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
+      # go.mod must point at this clone, and have the tool: see "In your Go module" in docs/install.md.
+      - name: Clone zoobreak
+        run: git clone "$CLONE" ../zoobreak
       # A shard succeeds if it wrote a result; the merge job gives the verdict.
       - run: |
           mkdir -p shards
           read -ra args <<<"$HUNT"
-          go tool zoobreak hunt "${args[@]}" --shard "$SHARD/4" --result "shards/$SHARD.json" || [ -e "shards/$SHARD.json" ]
+          go tool zoobreak hunt "${args[@]}" --shard "$SHARD/4" --out "shards/$SHARD" --result "shards/$SHARD.json" ||
+            [ -e "shards/$SHARD.json" ]
       - uses: actions/upload-artifact@v4
         with:
           name: shard-${{ matrix.shard }}
-          path: |
-            shards
-            zoobreak-out
+          path: shards
       - uses: actions/cache/save@v4
         if: always()
         with:
@@ -61,19 +64,24 @@ jobs:
     needs: hunt
     if: always()
     runs-on: ubuntu-latest
-    timeout-minutes: 10
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
+      - name: Clone zoobreak
+        run: git clone "$CLONE" ../zoobreak
       - uses: actions/download-artifact@v4
         with:
           pattern: shard-*
+          path: shards
           merge-multiple: true
       - run: go tool zoobreak merge shards/*.json
       - uses: actions/upload-artifact@v4
         if: always()
         with:
           name: report
-          path: zoobreak-out
+          path: |
+            zoobreak-out
+            shards

@@ -9,6 +9,8 @@ permissions:
   contents: read
 env:
   ZOOBREAK_TIER: B
+  # The git URL of your copy of zoobreak.
+  CLONE: ${{ vars.ZOOBREAK_CLONE_URL }}
 jobs:
   hunt:
     runs-on: ubuntu-latest
@@ -36,7 +38,9 @@ jobs:
             !~/.cache/zoobreak/images
           key: zoobreak-${{ github.run_id }}-${{ github.run_attempt }}-${{ matrix.machine }}
           restore-keys: zoobreak-
-      # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
+      # go.mod must point at this clone, and have the tool: see "In your Go module" in docs/install.md.
+      - name: Clone zoobreak
+        run: git clone "$CLONE" ../zoobreak
       - run: go tool zoobreak test -count=1 -timeout 50m ./...
         env:
           ZOOBREAK_OUT: ${{ runner.temp }}/zoobreak
@@ -63,12 +67,14 @@ jobs:
     needs: hunt
     if: failure()
     runs-on: ubuntu-latest
-    timeout-minutes: 10
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
+      - name: Clone zoobreak
+        run: git clone "$CLONE" ../zoobreak
       - uses: actions/download-artifact@v4
         with:
           pattern: plans-*

@@ -3,7 +3,7 @@ name: zoobreak
 on:
   pull_request:
   push:
-    branches: [main] # your default branch, whose cache all pull requests can read
+    branches: [main, master] # your default branch, whose cache all pull requests can read
 permissions:
   contents: read
 env:

@@ -4,13 +4,16 @@ name: coordination
 on:
   pull_request:
   push:
-    branches: [main] # your default branch, whose cache all pull requests can read
+    branches: [main, master] # your default branch, whose cache all pull requests can read
 permissions:
   contents: read
+env:
+  # The git URL of your copy of zoobreak.
+  CLONE: ${{ vars.ZOOBREAK_CLONE_URL }}
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 10
+    timeout-minutes: 20 # with an empty cache, most of it is for compiling
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-go@v5
@@ -28,7 +31,9 @@ jobs:
             !~/.cache/zoobreak/images
           key: zoobreak-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: zoobreak-
-      # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
+      # go.mod must point at this clone, and have the tool: see "In your Go module" in docs/install.md.
+      - name: Clone zoobreak
+        run: git clone "$CLONE" ../zoobreak
       - run: go tool zoobreak test -timeout 3m ./...
         env:
           ZOOBREAK_TIER: B

@@ -11,8 +11,12 @@ coordination:
     paths:
       - .cache/go-build
       - .cache/zoobreak
+  # Set the variable ZOOBREAK_CLONE_URL to the git URL of your copy of zoobreak. The clone is in /tmp, because a runner
+  # keeps what is beside the checkout. go.mod must have the tool: see "In your Go module" in docs/install.md.
+  before_script:
+    - git clone "$ZOOBREAK_CLONE_URL" /tmp/zoobreak
+    - go mod edit -replace=github.com/zoobreak/zoobreak=/tmp/zoobreak
   script:
-    # Add the tool to go.mod once: go mod edit -tool=github.com/zoobreak/zoobreak/cmd/zoobreak && go mod tidy
     - go run gotest.tools/gotestsum@v1.13.0 --junitfile report.xml --raw-command -- go tool zoobreak test -json -timeout 3m ./...
   artifacts:
     when: always

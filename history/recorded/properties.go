@@ -71,6 +71,9 @@ type Property struct {
 	Excusable int `json:"excusable,omitempty"`
 	// Empty counts the runs in which it read only missing nodes, or the things that happened without being due.
 	Empty int `json:"empty,omitempty"`
+	// Blank counts those of these runs in which nothing was written. Similar is a path that existed in one, and is like a missing one.
+	Blank   int    `json:"blank,omitempty"`
+	Similar string `json:"similar,omitempty"`
 	// Reused counts the deadlines that were ignored, because one with their id had been met.
 	Reused int `json:"reused,omitempty"`
 	// EndedFalse counts the programs that ended while the condition was false, before its time was up.

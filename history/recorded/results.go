@@ -20,6 +20,7 @@ type UsedRole struct {
 type Recipes struct {
 	Attempts      int `json:"attempts,omitempty"` // to acquire a lock, whatever their outcome
 	Acquisitions  int `json:"acquisitions,omitempty"`
+	Unrivaled     int `json:"unrivaled,omitempty"`   // those of them in runs in which nobody competed for any lock
 	Candidacies   int `json:"candidacies,omitempty"` // declarations that a program does not lead
 	Terms         int `json:"terms,omitempty"`       // of leaders
 	Deposed       int `json:"deposed,omitempty"`     // holders and leaders that lost their session or lease

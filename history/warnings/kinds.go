@@ -14,6 +14,7 @@ const (
 	ExitOnDisconnect      history.WarningKind = "exit-on-disconnect"
 	FailureInDoubt        history.WarningKind = "failure-in-doubt"
 	FaultUntested         history.WarningKind = "fault-untested"
+	FaultsOff             history.WarningKind = "faults-off"
 	FindingUnrepeated     history.WarningKind = "finding-unrepeated"
 	GaveUp                history.WarningKind = "gave-up"
 	InputSuspect          history.WarningKind = "input-suspect"

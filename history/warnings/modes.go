@@ -16,3 +16,6 @@ var DialsOutside = history.Warning{
 	Message: "a client has called p.Servers, and none has dialed through p.Dial; a library that dials by itself reaches no simulated server from one process",
 	Remedy:  `give p.Dial to the library, run the test with zoobreak test, or give zootest.Hunt the option zootest.Setting("processes", "true")`,
 }
+
+// LossUnproven is the warning that a system did not start on empty disks, without its texts.
+var LossUnproven = history.Warning{Kind: PartlyTested, Subject: "lost writes"}

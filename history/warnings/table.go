@@ -90,13 +90,12 @@ var blindSpots = []Row{
 	},
 	{
 		Kind: FaultUntested, Result: NoVerdict, Title: "Fault tested nothing",
-		Meaning:  "Faults that the test asked for never fired, or the test ended before they could.",
-		Remedy:   "Run more seeds, and keep the program working until it is told to stop.",
-		Formerly: []history.WarningKind{"ends-early"},
+		Meaning: "Faults that the test asked for never fired.",
+		Remedy:  "Run more seeds, and keep the program working until it is told to stop.",
 	},
 	{
 		Kind: LockUnshared, Result: NoVerdict, Title: "Lock is not shared",
-		Meaning: "Nobody competed for a lock: the clients take different locks, or only one client runs and the test does not say that it should.",
+		Meaning: "Nobody competed for a lock, and the test does not state its number of clients.",
 		Remedy:  "Give the lock one name, keep it where all clients reach it, and state the number of clients.",
 	},
 	{
@@ -119,12 +118,6 @@ var blindSpots = []Row{
 		Kind: ServersUnreached, Result: NoVerdict, Title: "Servers never reached",
 		Meaning: "Clients tried to reach a server and none did, so the servers' faults did not reach them.",
 		Remedy:  "Use the address that the test is given. Each process has its own localhost.",
-	},
-	{
-		Kind: TestDiffers, Result: NoVerdict, Title: "Test differs in the simulator",
-		Meaning:  "A part of a test, such as an argument, a fixture, a property or a build step, does not work in the simulator as it is written.",
-		Remedy:   "Change the part that the warning names.",
-		Formerly: []history.WarningKind{"build-in-run"},
 	},
 	{
 		Kind: ToolchainLimit, Result: NoVerdict, Title: "Mode cannot run here",
@@ -174,6 +167,11 @@ var notes = []Row{
 		Remedy:  "Read the quoted failure. Handle that error in the program, or accept the warning if it may fail there.",
 	},
 	{
+		Kind: FaultsOff, Result: Note, Title: "Faults turned off",
+		Meaning: "No fault was injected and no saved plan ran, as a setting asked.",
+		Remedy:  "Remove that setting once the test works.",
+	},
+	{
 		Kind: GaveUp, Result: Note, OfProgram: true, Title: "Program gave up",
 		Meaning: "A program stopped trying during a long outage or a late fault, which the test does not require it to survive.",
 		Remedy:  "Let the program retry, or state the longest outage that it must survive.",
@@ -187,7 +185,7 @@ var notes = []Row{
 		Kind: InputSuspect, Result: Note, Title: "Likely mistake in an input",
 		Meaning:  "A scenario file, a call, a script or imported data is valid, but probably not what was meant.",
 		Remedy:   "Correct the place that the warning names.",
-		Formerly: []history.WarningKind{"calls-suspect", "date-too-early", "failure-ignored", "file-unshared", "no-disk", "outdated-cache", "time-limit"},
+		Formerly: []history.WarningKind{"calls-suspect", "date-too-early", "failure-ignored", "file-unshared", "lock-unshared", "no-disk", "outdated-cache", "time-limit"},
 	},
 	{
 		Kind: MachineLimit, Result: Note, Title: "Limit of this machine",
@@ -206,10 +204,13 @@ var notes = []Row{
 		Remedy:  "If the system promises it, fix the program, and set checks to all.",
 	},
 	{
-		Kind: PartlyTested, Result: Note, Title: "Part of the search left out",
-		Meaning:  "Some faults were off or missed, or a few runs have no verdict. The other runs count.",
-		Remedy:   "Follow the warning to test that part too.",
-		Formerly: []history.WarningKind{"faults-off", "long-outage-untested", "loss-unproven", "unsynced-rename", "fault-untested", "run-undecided"},
+		Kind: PartlyTested, Result: Note, Title: "Test reached only a part",
+		Meaning: "Some faults missed, a part of a property was not reached, or a few runs have no verdict.",
+		Remedy:  "Follow the warning to test that part too.",
+		Formerly: []history.WarningKind{
+			"ends-early", "fault-untested", "long-outage-untested", "loss-unproven", "property-untested",
+			"readiness-unchecked", "run-undecided", "unsynced-rename", "variable-not-shared",
+		},
 	},
 	{
 		Kind: PlanUntested, Result: Note, Title: "Saved plan tests nothing",
@@ -237,6 +238,12 @@ var notes = []Row{
 		Meaning:  "A client relies on something that ZooKeeper's default configuration does not allow, or was granted another session timeout.",
 		Remedy:   "Check the named setting in your zoo.cfg. If it allows this, accept the warning.",
 		Formerly: []history.WarningKind{"other-session-timeout"},
+	},
+	{
+		Kind: TestDiffers, Result: Note, Title: "Test differs in the simulator",
+		Meaning:  "A part of a test, such as an argument, a fixture, a property or a build step, does not work in the simulator as it is written.",
+		Remedy:   "Change the part that the warning names.",
+		Formerly: []history.WarningKind{"build-in-run"},
 	},
 	{
 		Kind: history.ValuesLate, Result: Note, OfProgram: true, Title: "Acknowledged values came late",

@@ -53,7 +53,7 @@ func (a Advice) HowToGoOn(f outcome.Finding) string {
 	case f.Defect != "":
 		return printable.Sprintf("To tolerate only this defect, "+a.Accept+".", f.Defect)
 	case f.Warning != "":
-		return printable.Sprintf("This is the warning %s, which fails a strict test. If it is harmless, "+a.Accept+".", f.Warning, narrowest(f))
+		return printable.Sprintf("If the program may do this, "+a.Accept+".", narrowest(f))
 	case f.Class == outcome.Limitation:
 		return printable.Sprintf("To look past this one, "+a.Accept+".", verdict.OfClass(f.Rule, f.Class))
 	case f.Rule == lostreply.Rule:

@@ -1,8 +1,10 @@
 package regression
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/engine"
@@ -26,6 +28,8 @@ func (r *Result) conclude() Conclusion {
 			all = append(all, p.Kept)
 		}
 		return ConcludePlans(all)
+	case !r.ofFramework && r.Seeds.Verdict.Status == verdict.Undecided:
+		return Conclusion{Status: verdict.Undecided, Why: r.whyUndecided()}
 	case !r.ofFramework:
 		return Conclude(r.Seeds.Results()...)
 	case r.FaultFree != nil:
@@ -49,6 +53,9 @@ func Conclude(results ...verdict.Result) Conclusion {
 		severalNames := slices.ContainsFunc(results, func(r verdict.Result) bool { return r.Name != "" && r.Name != results[0].Name })
 		c.Why = printable.Line(v.Explain(severalNames))
 	}
+	if v.Status == verdict.Undecided {
+		c.Why = strings.TrimSuffix("no verdict: "+cmp.Or(c.Why, printable.Line(v.Reasons[0].Text)), ": ")
+	}
 	return c
 }
 
@@ -70,11 +77,15 @@ func ConcludePlans(all []hunt.Kept) Conclusion {
 func (r *Result) concludeFromSeeds() Conclusion {
 	v := r.Seeds.Verdict
 	c := Conclusion{Status: v.Status}
-	if explained := v.Has(verdict.Violation) && len(r.Findings)+len(r.Others) > 0; v.Status != verdict.Pass && !explained {
-		c.Why = r.whyNoPass()
-	}
+	explained := v.Has(verdict.Violation) && len(r.Findings)+len(r.Others) > 0
 	if slices.ContainsFunc(r.shown(), r.Fails) {
 		c.Status = verdict.Fail
+	}
+	switch {
+	case c.Status == verdict.Undecided:
+		c.Why = r.whyUndecided()
+	case v.Status != verdict.Pass && !explained:
+		c.Why = r.whyNoPass()
 	}
 	return c
 }
@@ -95,7 +106,7 @@ func (r *Result) concludeFromPlans() Conclusion {
 	case r.countPlans(engine.Foreign) == len(r.Plans):
 		return Conclusion{Skipped: true, Why: "all its saved plans are of another architecture and show nothing here, and it has no seeds"}
 	case passed == 0:
-		return concluded(verdict.Undecided, "nothing was tested: all saved plans have drifted, and there are no seeds")
+		return concluded(verdict.Undecided, "no verdict: nothing was tested: all saved plans have drifted, and there are no seeds")
 	default:
 		return Conclusion{Why: fmt.Sprintf("%s passed, and no seed was run", count(passed, "plan"))}
 	}

@@ -60,7 +60,7 @@ func (r *Result) noteUntested(u *untestedRuns, o *outcome.Outcome) {
 	case r.testsNothing(control):
 		u.problem = whyCallsFail(control)
 		if u.problem != "" {
-			r.Warnings = append(r.Warnings, Warning(warnings.RunUndecided, "first seeds", "the first seeds have tested nothing: %s", u.problem))
+			r.Warnings = append(r.Warnings, Warning(warnings.PartlyTested, "first seeds", "the first seeds have tested nothing: %s", u.problem))
 		}
 	default:
 		u.byFault = control.Verdict == outcome.Pass

@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -49,6 +51,50 @@ func (v inconclusiveRuns) remedies(a Advice) (text string) {
 		text += fmt.Sprintf("\nIn %s, nothing that the program did was checked. %s", Runs(v.unchecked), a.Unchecked)
 	}
 	return text
+}
+
+// NoVerdict words why a test that would pass has no verdict, or returns "". It knows the warnings that have been through Shown.
+// A test that has shown what it expects has answered its question.
+func (t *Test) NoVerdict() string {
+	expects := slices.ContainsFunc(t.Scenarios, func(s *scenarios.Scenario) bool { return len(t.Expected[s.Name]) > 0 })
+	if len(t.blind) == 0 || t.Expect != "" || expects {
+		return ""
+	}
+	return t.describeBlind(t.blind[0])
+}
+
+// describeBlind gives the cause, and two lines on what to change.
+func (t *Test) describeBlind(w history.Warning) string {
+	row, _ := warnings.Find(w.Kind)
+	return printable.Sprintf("no verdict: %s\nRemedy: %s.\n", w.Message, strings.TrimSuffix(cmp.Or(w.Remedy, row.Remedy), ".")) + t.howToAccept(w)
+}
+
+func (t *Test) howToAccept(w history.Warning) string {
+	return printable.Sprintf("If the test is meant to be so, "+cmp.Or(t.Advice.Accept, "accept %q")+".", w.Kind)
+}
+
+// whyUndecided is whyNoPass for seeds without a verdict, with the name that accepts its cause.
+func (r *Result) whyUndecided() string {
+	s, v := r.Seeds, r.Seeds.Verdict
+	results := s.Results()
+	gaps := results[len(results)-1].Gaps()
+	if r.ofFramework {
+		gaps = r.policy().Gaps(results)
+	}
+	if i := slices.IndexFunc(results, func(x verdict.Result) bool { return len(x.Blind) > 0 }); i >= 0 && len(gaps) == 0 && !v.Has(verdict.UndecidedRuns) {
+		return r.describeBlind(results[i].Blind[0])
+	}
+	why := printable.Line(v.Explain(len(r.Scenarios) > 1))
+	if r.ofFramework {
+		why = r.whyNoPass()
+	}
+	switch {
+	case v.Has(verdict.UndecidedRuns):
+		why += "\n" + r.howToAccept(history.Warning{Kind: warnings.RunUndecided})
+	case v.Has(verdict.Vacuous) && len(gaps) > 0 && gaps[0].Kind != verdict.NoRuns:
+		why += "\n" + r.howToAccept(gaps[0].Warning())
+	}
+	return "no verdict: " + why
 }
 
 // whyNoPass words the reason of the seeds' verdict that explains the most.

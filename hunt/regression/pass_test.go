@@ -94,7 +94,7 @@ func TestAPassGivesTheJudgedShareIfThatIsUnderAHalf(t *testing.T) {
 
 func TestAnAcceptedWarningIsNamedAndNotShown(t *testing.T) {
 	run := hunt.Run{Warnings: []history.Warning{
-		{Kind: "other-session-timeout"}, {Kind: "no-disk"}, {Kind: "retry-storm", Subject: "refused"}, {Kind: "retry-storm", Subject: "reset"},
+		{Kind: "other-session-timeout", Verbose: true}, {Kind: "no-disk"}, {Kind: "retry-storm", Subject: "refused"}, {Kind: "retry-storm", Subject: "reset"},
 	}}
 	r := passOf([]string{"retry-storm: refused", "retry-strom"}, run)
 	shown := func() (all []string) {
@@ -112,7 +112,7 @@ func TestAnAcceptedWarningIsNamedAndNotShown(t *testing.T) {
 	assert.Contains(t, shown(), "other-session-timeout")
 }
 
-func TestAWarningOfTheHuntFailsOnlyAStrictTest(t *testing.T) {
+func TestAWarningOfTheHuntFailsByItsKind(t *testing.T) {
 	fails := func(kind history.WarningKind, strict []string, accept ...string) bool {
 		tally := hunt.Result{Program: hunt.Program{Scenarios: []string{"s"}, Strict: strict, Accept: accept}}
 		tally.Add(hunt.Run{Scenario: "s", Verdict: outcome.Pass})
@@ -120,10 +120,29 @@ func TestAWarningOfTheHuntFailsOnlyAStrictTest(t *testing.T) {
 		s := tally.Summary()
 		return verdict.GoTest{}.Decide(s.Results()).Status != verdict.Pass
 	}
-	assert.True(t, fails("finding-unrepeated", []string{"s"}))
-	assert.False(t, fails("finding-unrepeated", nil))
+	assert.True(t, fails(warnings.FindingUnrepeated, nil))
+	assert.True(t, fails(warnings.LockUnshared, nil))
+	assert.False(t, fails(warnings.GaveUp, nil))
+	assert.True(t, fails(warnings.GaveUp, []string{"s"}))
 	assert.False(t, fails("finding-unrepeated", []string{"s"}, "finding-unrepeated"))
 	assert.False(t, fails(warnings.InputSuspect, []string{"s"}))
+}
+
+func TestAWarningOfAFewRunsLeavesTheVerdict(t *testing.T) {
+	statusWith := func(warned int) verdict.Status {
+		tally := hunt.Result{Program: hunt.Program{Scenarios: []string{"s"}}}
+		for i := range 20 {
+			run := hunt.Run{Scenario: "s", Seed: scenarios.Seed{Root: uint64(i + 1)}, Verdict: outcome.Pass}
+			if i < warned {
+				run.Warnings = []history.Warning{{Kind: warnings.ServersUnreached}}
+			}
+			tally.Add(run)
+		}
+		s := tally.Summary()
+		return verdict.GoTest{}.Decide(s.Results()).Status
+	}
+	assert.Equal(t, verdict.Pass, statusWith(2))
+	assert.Equal(t, verdict.Undecided, statusWith(3))
 }
 
 func TestAPassNamesItsLargestGap(t *testing.T) {
@@ -150,7 +169,7 @@ func TestAPassWarnsIfMostKillsMissed(t *testing.T) {
 		counts := map[string]outcome.Totals{pattern: {Armed: planned, Fired: fired}}
 		r := passOf(nil, hunt.Run{PatternFaults: counts})
 		for _, w := range r.untested() {
-			assert.Equal(t, warnings.FaultUntested, w.Kind)
+			assert.Equal(t, warnings.PartlyTested, w.Kind)
 			messages = append(messages, w.Message)
 		}
 		return messages

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
@@ -60,7 +61,8 @@ type Test struct {
 	AfterPlan  func(Plan) error // the plan's workers are still there; an error ends the test
 	Failing    func(hunt.Found) // gets the first finding of each run that fails the test, before it is shrunk
 
-	silencing []string // the accepted patterns that Shown has needed
+	silencing []string          // the accepted patterns that Shown has needed
+	blind     []history.Warning // those that it has shown, and that leave the test without a verdict
 }
 
 // New returns the test that the settings ask for. Own has the acceptances that its source gives with a reason.

@@ -28,6 +28,9 @@ func (t *Test) Shown(all ...reports.Warning) []reports.Warning {
 	for _, w := range all {
 		accepting := slices.DeleteFunc(t.Patterns(), func(p string) bool { return !warnings.Accepts(p, w.Warning) })
 		t.silencing = append(t.silencing, accepting...)
+		if len(accepting) == 0 && w.Result() == warnings.NoVerdict && !slices.ContainsFunc(t.blind, w.Same) {
+			t.blind = append(t.blind, w.Warning)
+		}
 		if len(accepting) == 0 && (!w.Verbose || t.Verbose) {
 			byResult[w.Result()] = append(byResult[w.Result()], w)
 		}
@@ -63,16 +66,19 @@ func WarningLines(w reports.Warning, verbose bool) []string {
 func (r *Result) untested() (all []reports.Warning) {
 	s := r.Seeds
 	if s.inconclusive.stalled > 0 {
-		all = append(all, Warning(warnings.RunUndecided, "stalled", "%s", s.describeStalls()))
+		all = append(all, Warning(warnings.PartlyTested, "stalled", "%s", s.describeStalls()))
 	} else if s.Unknown > 0 && len(s.Undecided) == 0 {
-		all = append(all, Warning(warnings.RunUndecided, "", "%d of %s have no verdict; the first, %s", s.Unknown, Runs(s.Runs), s.inconclusive.undecided))
+		all = append(all, Warning(warnings.PartlyTested, "", "%d of %s have no verdict; the first, %s", s.Unknown, Runs(s.Runs), s.inconclusive.undecided))
 	}
 	for _, u := range s.Undecided {
 		all = append(all, limitWarning(u))
 	}
 	for _, u := range verdict.FaultsOf(s.Results()).Unfired(r.Kinds...) {
 		if u.Asked || u.Vacuous {
-			w := Warning(warnings.FaultUntested, string(u.Kind), "%s", u)
+			w := Warning(warnings.PartlyTested, string(u.Kind), "%s", u)
+			if u.Blinds() && !r.Existing { // an existing test gets faults of threads without asking
+				w.Kind = warnings.FaultUntested
+			}
 			if u.Totals.Fired+u.Totals.Refused == 0 {
 				w.Remedy = "run more seeds, and keep the program working; a fault misses if its target has ended, or the event that it waits for does not come"
 			}
@@ -80,20 +86,20 @@ func (r *Result) untested() (all []reports.Warning) {
 		}
 	}
 	for _, m := range verdict.FaultsOf(s.Results()).Missed() {
-		w := Warning(warnings.FaultUntested, m.Request, "%s", m)
+		w := Warning(warnings.PartlyTested, m.Request, "%s", m)
 		w.Remedy = "keep the program working for the whole duration; a fault misses if its target has ended or is down, or the event that it waits for does not come"
 		all = append(all, w)
 	}
 	for _, sweep := range s.Sweeps {
 		if sweep.Finished == 0 {
-			all = append(all, Warning(warnings.FaultUntested, "crash sweep", "the crash sweep is %s", sweep))
+			all = append(all, Warning(warnings.PartlyTested, "crash sweep", "the crash sweep is %s", sweep))
 		}
 	}
 	return all
 }
 
 func limitWarning(u hunt.Undecided) reports.Warning {
-	w := Warning(warnings.RunUndecided, "limit", "a run is undecided because of a limit of the simulator: %s", u.Limit.What())
+	w := Warning(warnings.PartlyTested, "limit", "a run is undecided because of a limit of the simulator: %s", u.Limit.What())
 	w.Runs, w.Seed, w.Remedy = u.Runs, u.Seed.String(), u.Limit.Remedy
 	if len(u.Limit.Stack) > 0 {
 		w.Message += ", at " + u.Limit.Place().String()

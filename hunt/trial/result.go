@@ -26,6 +26,8 @@ type Result struct {
 	Questions scenarios.Questions `json:"questions,omitzero"`
 	// Variation is that of the run, if a control run counts in place of the first.
 	Variation scenarios.Variation `json:"-"`
+	// FailedControls are the control runs of a run of the search that have findings to report. The seed judges their plans too.
+	FailedControls []FailedControl `json:"-"`
 	// KilledGuests says that a failing run has ended an incarnation of a Go function.
 	KilledGuests bool `json:"killed_guests,omitempty"`
 	// Snapshot and Startups depend on what the worker has run before. The latter are those of which it has snapshots now.
@@ -35,6 +37,12 @@ type Result struct {
 	// Sent says that a worker was given the request, Reused that it had run something before, and Lost that it ended without
 	// an answer. Unstarted adds that it has exited by itself before any worker had answered.
 	Sent, Reused, Lost, Unstarted bool `json:"-"`
+}
+
+// FailedControl is a control run with a finding of its own.
+type FailedControl struct {
+	Plan    *scenarios.Plan
+	Finding outcome.Finding
 }
 
 // DropIfPassed drops what a trial keeps only of a failure, if the run has none.

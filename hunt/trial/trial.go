@@ -98,7 +98,6 @@ type Mode string
 // The modes.
 const (
 	ReviveKilled Mode = "revive-killed" // killed incarnations may wind down some time after the faults
-	KeepRunning  Mode = "keep-running"  // no client is stopped before the others
 	SecondRun    Mode = "second-run"    // the plan runs twice in one process, and the second outcome is the result
 	EraseData    Mode = "erase-data"    // see scenarios.Options.EraseData
 )

@@ -85,7 +85,6 @@ func (r *servedRun) options() scenarios.Options {
 			Monitor(func() *outcome.Finding { return failures(log) }).judge(out, log)
 		}
 	}
-	o.KeepRunning = q.Mode == trial.KeepRunning
 	o.Debugging.Sites = q.Keep.Has(trial.ProcessSites)
 	if r.scenario.HasGuests() {
 		o.Report = func(seen patterns.Observation) { r.observed = seen }

@@ -37,7 +37,7 @@ func Answers() map[string]string {
 func Answer(rule string) string { return entries[rule].answer }
 
 // Title names a violation of the rule in a few words: "Lost update under a lock". It is empty for a custom rule.
-// The kind of a warning counts as a rule, because a strict test makes findings of warnings.
+// The kind of a warning counts as a rule, because warnings can become findings.
 func Title(rule string) string {
 	if e, ok := entries[rule]; ok {
 		return e.title

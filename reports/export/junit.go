@@ -25,6 +25,7 @@ type Test struct {
 	Findings []reports.Finding
 	Skipped  string // why it says nothing, if it does not
 	Error    string // why it has no verdict, if it has none
+	Type     string // of that error
 }
 
 type testsuites struct {
@@ -54,6 +55,7 @@ type testcase struct {
 
 type message struct {
 	Message string `xml:"message,attr,omitempty"`
+	Type    string `xml:"type,attr,omitempty"`
 	Text    string `xml:",cdata"`
 }
 
@@ -70,7 +72,7 @@ func JUnit(w io.Writer, suites []Suite) error {
 				c.Failure = failure(t.Findings)
 			case t.Error != "":
 				out.Errors++
-				c.Error = &message{Message: reports.Printable(t.Error), Text: reports.Printable(t.Error)}
+				c.Error = &message{Message: reports.Printable(t.Error), Type: t.Type, Text: reports.Printable(t.Error)}
 			case t.Skipped != "":
 				out.Skipped++
 				c.Skipped = &message{Text: t.Skipped} // Jenkins's schema allows no attribute here

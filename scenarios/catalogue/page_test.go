@@ -12,46 +12,12 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
-var rewrite = flag.Bool("rewrite", false, "write docs/reference/naive-recipes.md and testdata/naive-reports.txt")
-
-const page = "../../docs/reference/naive-recipes.md"
-
-const opening = `# Naive recipes and their fixes
-
-These are common bugs in locks, elections and queues on ZooKeeper. Each is a short program in [recipes/naive](../../recipes/naive)
-that violates a rule under ordinary faults. Each has a fix, which passes on the same plans.
-
-    zoobreak explain B13             # its wrong assumption, how it fails, its fix, and where it was seen
-    zoobreak hunt naive-b13          # finds the failure
-    zoobreak hunt naive-b13-fixed    # runs the fix under the same faults
-
-A test generates this page. *Failing seeds* counts failures among the seeds tried, in an earlier build, so your count can differ. The *smallest plan* is the result of shrinking, and you can
-[replay it](naive-reports.md).
-
-`
-
-// The page of the mistakes says what their entries say, and what was measured.
-func TestPageOfNaiveRecipes(t *testing.T) {
-	var b strings.Builder
-	b.WriteString(opening)
-	b.WriteString("| | naive recipe | violates | failing seeds | smallest plan |\n|---|---|---|---|---|\n")
-	for _, p := range Pairs() {
-		m := loadMeasurement(t, p.ID)
-		name := p.Name
-		if p.Policy != "" {
-			name += fmt.Sprintf(" (with the retry policy `%s`)", p.Policy)
-		}
-		plan := printable.Count(m.Faults, "fault") + ", " + printable.Count(m.Ops, "operation")
-		fmt.Fprintf(&b, "| %s | %s | %s | %d in %d | %s |\n", p.ID, name, p.Rule, m.Broke, m.Seeds, plan)
-	}
-	isPage(t, page, b.String())
-}
+var rewrite = flag.Bool("rewrite", false, "write testdata/naive-reports.txt")
 
 // The manual links to this golden file, which has the timeline of each smallest plan.
 func TestPageOfNaiveReports(t *testing.T) {

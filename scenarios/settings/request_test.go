@@ -25,7 +25,7 @@ func resolve(t *testing.T, has Needs, entries ...Entry) Resolved {
 }
 
 func TestEachFieldHasOneRow(t *testing.T) {
-	require.Len(t, Rows, reflect.TypeFor[Settings]().NumField())
+	require.Len(t, Rows, reflect.TypeFor[Settings]().NumField()-1, "strict has two fields")
 	require.Len(t, Everything.Texts(), len(strconv.FormatUint(uint64(Everything), 2)))
 	var s Settings
 	for _, r := range Rows {

@@ -148,7 +148,7 @@ func TestMakeInAPlanOfEngine8GivesAWarning(t *testing.T) {
 	assert.Empty(t, runIn(t, dir, 9).Warnings, "it shows their order")
 	warnings := runIn(t, dir, 8).Warnings
 	require.Len(t, warnings, 1)
-	assert.EqualValues(t, "build-in-run", warnings[0].Kind)
+	assert.EqualValues(t, "test-differs", warnings[0].Kind)
 }
 
 func TestThePlanOfARepeatWithRealTimesHasNoUnusedDirectory(t *testing.T) {

@@ -47,7 +47,7 @@ func (p *Process) Happened(name, id string) {
 
 // Attempt makes a call that may fail only because of a fault, and returns its error. An error is a finding unless the call
 // overlaps a fault or the recovery from it. Let the function return nil for an error that a healthy system gives too.
-// A call that never returns, or calls that cease after a failure, fail a test that is strict at level 2.
+// A call that never returns, or calls that cease after a failure, are findings.
 //
 // The name is the kind of call, such as "take the lock". The signature of a failure begins with "attempt: NAME".
 // All processes keep Running after the faults until they have had time to recover. See docs/properties.md.

@@ -4,7 +4,7 @@ package coord
 type Mistake struct {
 	Test      string // the test of its recipe
 	Name      string
-	Catalogue string // the nearest entry of docs/reference/naive-recipes.md
+	Catalogue string // the nearest naive recipe of zoobreak list recipes
 }
 
 // Mistakes lists all of them.

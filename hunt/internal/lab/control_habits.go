@@ -36,7 +36,7 @@ func controlHabits(r *Runner, m made) (trial.Result, error) {
 		lasting = append(lasting, h.Signature())
 	}
 	judge.KeepHabits(out, lasting)
-	judge.QuoteFailuresWithoutFaults(out, control.Outcome, m.Accepted)
+	m.noteFailure(plan, control.Outcome)
 	if !control.Observed.Complete {
 		out.Warn(history.Warning{
 			Kind: warnings.RunUndecided, Subject: habits.CheckerName,

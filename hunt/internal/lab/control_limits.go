@@ -62,6 +62,6 @@ func (r *Runner) TryToLoseData(t trial.Trial) ([]history.Warning, error) {
 		return nil, err
 	}
 	return slices.DeleteFunc(out.Warnings, func(w history.Warning) bool {
-		return w.Kind != history.CannotShowLoss && w.Kind != warnings.PartlyTested
+		return w.Kind != history.CannotShowLoss && !w.Same(warnings.LossUnproven)
 	}), nil
 }

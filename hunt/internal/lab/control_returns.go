@@ -18,7 +18,7 @@ func controlReturns(r *Runner, m made) (trial.Result, error) {
 	control, err := r.Run(m.Of.Trial(trial.Habits, plan, trial.Observation|trial.Sample))
 	if err == nil {
 		judge.ExcuseFinishers(out, control.Observed.Finishes)
-		judge.QuoteFailuresWithoutFaults(out, control.Outcome, m.Accepted)
+		m.noteFailure(plan, control.Outcome)
 	}
 	return m.Result, err
 }

@@ -11,9 +11,15 @@ func controlStops(r *Runner, m made) (trial.Result, error) {
 	if out == nil || !isWhole || !judge.FollowsEarlyStop(out) {
 		return m.Result, nil
 	}
-	control, err := r.Outcome(trial.Trial{Purpose: trial.Control, Of: m.Of, Source: m.Source, Mode: trial.KeepRunning})
+	plan, err := r.planOf(m.Trial)
+	if err != nil || plan == nil {
+		return m.Result, err
+	}
+	plan.KeepRunning = true
+	control, err := r.Outcome(m.Of.Trial(trial.Control, plan, 0))
 	if err == nil {
 		judge.Review(out, judge.Controls{AllRunning: control})
+		m.noteFailure(plan, control)
 	}
 	return m.Result, err
 }

@@ -52,6 +52,15 @@ func (r *Runner) drawInWorker(t trial.Trial) (trial.Planning, error) {
 
 // withoutFaults returns the plan of a trial without its faults, or nil if the worker that was to draw it crashed.
 func (r *Runner) withoutFaults(t trial.Trial) (*scenarios.Plan, error) {
+	p, err := r.planOf(t)
+	if err != nil || p == nil {
+		return nil, err
+	}
+	return trial.WithoutFaults(p), nil
+}
+
+// planOf returns a copy of the plan of a trial, or nil if its worker is lost before it has drawn one.
+func (r *Runner) planOf(t trial.Trial) (*scenarios.Plan, error) {
 	if t.Plan == nil {
 		drawn, err := r.Outcome(trial.Trial{Purpose: trial.Control, Of: t.Of, Source: t.Source, Keep: trial.History, Until: 1})
 		if err != nil || drawn.Plan == nil {
@@ -59,9 +68,5 @@ func (r *Runner) withoutFaults(t trial.Trial) (*scenarios.Plan, error) {
 		}
 		t.Plan = drawn.Plan
 	}
-	p, err := scenarios.ParsePlan(t.Plan)
-	if err != nil {
-		return nil, err
-	}
-	return trial.WithoutFaults(p), nil
+	return scenarios.ParsePlan(t.Plan)
 }

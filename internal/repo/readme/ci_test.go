@@ -19,6 +19,7 @@ import (
 type job struct {
 	Env   map[string]string
 	Steps []struct {
+		Name string
 		Run  string
 		Uses string
 		ID   string
@@ -27,8 +28,12 @@ type job struct {
 		With map[string]any
 	}
 	Variables map[string]string // of GitLab, as is
+	Before    []string          `yaml:"before_script"`
 	Script    []string
 }
+
+// cloneStep names the step that fetches zoobreak's source.
+const cloneStep = "Clone zoobreak"
 
 func jobsOf(t *testing.T, file string) map[string]job {
 	t.Helper()
@@ -49,7 +54,7 @@ func (j job) step(t *testing.T, checkout, tmp string, env ...string) (string, er
 	maps.Copy(own, j.Env)
 	require.NotContains(t, fmt.Sprint(j.Env), "runner.", "GitHub knows the runner in steps only")
 	for _, s := range j.Steps {
-		if s.Run != "" {
+		if s.Run != "" && s.Name != cloneStep { // the module points at this repository instead
 			lines = append(lines, s.Run)
 			maps.Copy(own, s.Env)
 		}
@@ -206,4 +211,23 @@ func TestTheWorkflowsKeepTheCache(t *testing.T) {
 		key := "${{ steps." + restore.ID + ".outputs.cache-primary-key }}"
 		require.Equal(t, map[string]any{"path": restore.With["path"], "key": key}, save.With, c)
 	}
+}
+
+// The module is not published, so go tool finds zoobreak only in a clone.
+func TestTheGoWorkflowsCloneZoobreak(t *testing.T) {
+	t.Parallel()
+	for _, file := range []string{"github-pull-request.yml", "github-nightly.yml", "github-matrix.yml"} {
+		require.Contains(t, document(t, "docs/ci/"+file), "\n  CLONE: ${{ vars.ZOOBREAK_CLONE_URL }}\n", file)
+		for name, j := range jobsOf(t, file) {
+			var commands []string
+			for _, s := range j.Steps {
+				if s.Run != "" {
+					commands = append(commands, s.Run)
+				}
+			}
+			require.Equal(t, `git clone "$CLONE" ../zoobreak`, commands[0], "%s: %s", file, name)
+		}
+	}
+	before := strings.Join(jobsOf(t, "gitlab.yml")["coordination"].Before, "\n")
+	require.Regexp(t, `git clone \S+ /tmp/zoobreak\ngo mod edit -replace=\S+=/tmp/zoobreak$`, before)
 }

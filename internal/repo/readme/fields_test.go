@@ -40,7 +40,10 @@ func (s schema) fields(prefix string, defs map[string]schema) (all []string) {
 	return all
 }
 
-var fieldRow = regexp.MustCompile("(?m)^\\| `([$a-z0-9_.]+)` \\| \\S")
+var (
+	fieldRow = regexp.MustCompile("(?m)^\\| `([$a-z0-9_.]+)` \\| \\S")
+	knobLine = regexp.MustCompile(`(?m)^((?:knobs|modes)\.\w+) `)
+)
 
 func TestTheReferenceListsTheFieldsOfTheSchema(t *testing.T) {
 	t.Parallel()
@@ -53,6 +56,13 @@ func TestTheReferenceListsTheFieldsOfTheSchema(t *testing.T) {
 	for _, row := range settings.Rows { // they have their own page
 		if row.NotInFiles == "" && !slices.Contains(listed, row.Key()) {
 			listed = append(listed, row.Key())
+		}
+	}
+	knobs, code := call(t, "list", "knobs") // the page sends its readers there
+	require.Zero(t, code)
+	for _, m := range knobLine.FindAllStringSubmatch(knobs, -1) {
+		if field := "fixed." + m[1]; !slices.Contains(listed, field) {
+			listed = append(listed, field)
 		}
 	}
 	require.Contains(t, listed, "roles.patterns.match")

@@ -58,17 +58,16 @@ func TestMavenRunsTestNgAlone(t *testing.T) {
 	if x == nil {
 		return
 	}
-	const settings = "mvn test -Dzoobreak.no-faults -Dtest=SettingsTest '-Dlistener=SettingsTest$Server' -Dzoobreak.strict="
-	out, exit := x.sh(settings + "1")
+	const settings = "mvn test -Dzoobreak.no-faults -Dtest=SettingsTest '-Dlistener=SettingsTest$Server' -Dzoobreak.accept="
+	out, exit := x.sh(settings + "passes-on-retry")
 	require.Equal(t, 0, exit, out)
 	require.Contains(t, out, "Tests run: 1, Failures: 0, Errors: 0, Skipped: 0")
-	require.Contains(t, out, "and its framework retried it")
 	require.NotContains(t, out, "has run without")
 	if !slowtest.Long() {
 		return
 	}
 	const listeners = "mvn test -Dzoobreak.no-faults -Dtest=ListenersTest -Dlistener='ListenersTest$'"
-	x.expect(settings+"2", 1, "passes-on-retry")
+	x.expect(settings+"gave-up", 1, "and its framework retried it")
 	x.expect(listeners+"Audit", 1, "a server was left running")
 	for _, listener := range []string{"Docker", "Premise", "Switch", "Stage"} {
 		x.expect("STAGE=ci "+listeners+listener, 0, "the test has run without the build's ListenersTest")

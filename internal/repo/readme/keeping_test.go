@@ -137,7 +137,7 @@ func TestThePytestPlugin(t *testing.T) {
 	for _, want := range []string{
 		"PASSED test_uses.py::TestClass::test_inherits[a b::c/d]", "PASSED test_uses.py::Case::test_unittest",
 		"PASSED test_uses.py::test_until_sigterm", "PASSED test_uses.py::test_unmarked_fixture_is_not_shared",
-		"XFAIL test_uses.py::test_expected_to_fail", "test_short ends within 2 s", "the hunt has no verdict",
+		"XFAIL test_uses.py::test_expected_to_fail", "test_short ends within 2 s", "no verdict: ",
 		"the test was skipped under zoobreak", "the marker zoobreak has no argument 'seed'", "plan.json is unreadable",
 		`--with: `, "2 failed, 5 passed, 1 skipped, 1 xfailed, 3 errors",
 	} {

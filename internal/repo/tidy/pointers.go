@@ -9,7 +9,7 @@ import (
 
 // idsPage has the numbered list of protocol invariants. A comment cites each, as A28 and its
 // number, where the code enforces it.
-const idsPage = "docs/reference/ids.md"
+const idsPage = "docs/design/ids.md"
 
 var (
 	pointRow = regexp.MustCompile(`(?m)^\| A28\.(\d+) \| (.+) \|$`)

@@ -26,7 +26,7 @@ func TestPointersThatAreMissingOrLead(t *testing.T) {
 		{"elsewhere", two, "sim", "a.go", "// A28.1 A28.2\n", "no comment in node points to A28.1 (first): point to where it is taken care of"},
 		{"in a test", two, "node", "a_test.go", "// A28.1 A28.2\n", "no comment in node points to A28.1 (first): point to where it is taken care of"},
 		{"in a string", two, "node", "a.go", "var s = \"A28.1 A28.2\"\n", "no comment in node points to A28.1 (first): point to where it is taken care of"},
-		{"to nothing", two, "node", "a.go", "// A28.1 A28.2 A28.3\n", "a comment points to A28.3, which docs/reference/ids.md does not list"},
+		{"to nothing", two, "node", "a.go", "// A28.1 A28.2 A28.3\n", "a comment points to A28.3, which docs/design/ids.md does not list"},
 		{"a gap", "| A28.2 | second |\n", "node", "a.go", "// A28.2\n", "A28.2 is row 1 of the points: they are numbered from 1, without gaps"},
 	} {
 		syntax, err := parser.ParseFile(token.NewFileSet(), c.file, "package p\n\n"+c.source, parser.ParseComments)

@@ -68,7 +68,9 @@ func (d *Deployment) unwatchedFutures() []history.Warning {
 	for _, g := range d.guests {
 		if r, found := g.UnwatchedFutures(); found {
 			lost := "a task of an executor can fail unnoticed, because " + r.Reason
-			return []history.Warning{warnings.ModeLost("the check for unread futures", r.Name, lost, "use a HotSpot JVM of Java 8 to 25")}
+			w := warnings.ModeLost("the check for unread futures", r.Name, lost, "use a HotSpot JVM of Java 8 to 25")
+			w.Kind = warnings.MachineLimit // no test asks for it
+			return []history.Warning{w}
 		}
 	}
 	return nil

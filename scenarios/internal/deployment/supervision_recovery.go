@@ -112,7 +112,7 @@ func (d *Deployment) awaitReadiness(due clock.Instant) (stuck []*trap.Guest, err
 		}
 		spec := d.serverSpec(n)
 		d.world.Warn(history.Warning{
-			Kind: warnings.ReadinessUnchecked, Subject: spec.Role + " after an action",
+			Kind: warnings.PartlyTested, Subject: spec.Role + " after an action",
 			Message: spec.Name + " is not ready again after the faults; that is no finding, because an action may have removed it",
 			Remedy:  "if no action removes a member, let the probe check each server",
 		})

@@ -38,7 +38,7 @@ func (d *Deployment) EraseData(inGo func() error) {
 	}
 	if failure := d.finalReadFailure(errors.Join(d.failure, err)); failure != "" {
 		d.world.Warn(history.Warning{
-			Kind:    warnings.PartlyTested,
+			Kind: warnings.LossUnproven.Kind, Subject: warnings.LossUnproven.Subject,
 			Message: "it was not established that this test can show a lost write: with emptied disks the system did not come back: " + failure,
 			Remedy:  "make init and setup work on empty disks, or check the test with a configuration that is known to lose writes",
 		})

@@ -96,7 +96,7 @@ def test_the_points_of_delays_stay_where_saved_plans_have_them(project):
     assert code == 0 and re.findall(r"test-exception (\w+)", declared) == ["future", "tested", "read"]
 
 
-def test_a_record_of_the_users_class_is_reported_at_level_2(project):
+def test_a_record_of_the_users_class_is_reported_aside(project):
     _, declared = project.client(PROGRAM + """
     def test_it():
         log_as_library("first")
@@ -108,7 +108,7 @@ def test_a_record_of_the_users_class_is_reported_at_level_2(project):
 
 
 @pytest.mark.parametrize("factory, event", [("logging.LogRecord", "logged-2"), ("logging.getLogRecordFactory()", "logged")])
-def test_a_record_is_reported_at_level_2_once_the_first_factory_is_dropped(project, factory, event):
+def test_a_record_is_reported_aside_once_the_first_factory_is_dropped(project, factory, event):
     _, declared = project.client(PROGRAM + f"""
     def test_it():
         logging.setLogRecordFactory({factory})
@@ -117,7 +117,7 @@ def test_a_record_is_reported_at_level_2_once_the_first_factory_is_dropped(proje
     assert re.findall(r"test-exception (\S+)", declared) == [event]
 
 
-def test_a_dropped_job_and_a_listener_of_a_cache_fail_only_at_level_2(project):
+def test_a_dropped_job_and_a_listener_of_a_cache_fail_the_test(project):
     pytest.importorskip("kazoo")
     project.write("test_a.py", PROGRAM + """
     from kazoo.client import KazooClient
@@ -139,6 +139,5 @@ def test_a_dropped_job_and_a_listener_of_a_cache_fail_only_at_level_2(project):
         cache.start()
         time.sleep(3)
     """)
-    out = project.hunt("--zoobreak-strict").stdout
-    assert "2 passed" in out and out.count("KeyError: 'lost'") == 2
-    assert "2 failed" in project.hunt("--zoobreak-strict=2").stdout
+    out = project.hunt().stdout
+    assert "2 failed" in out and "KeyError: 'lost'" in out

@@ -81,7 +81,7 @@ class _FirstFactory:
         setattr(logging, "setLogRecordFactory", replace_and_note)
 
     def has_made(self, record: logging.LogRecord, maker: CodeType) -> bool:
-        """Level 1 of strict includes only the records that have come through it. Other code names their class."""
+        """Only the records that have come through it are in the digest of a run. Other code names their class."""
         names_class = type(record).__name__ in maker.co_names and maker is not getattr(self.make, "__code__", None)
         if self.was_dropped or names_class:
             return False

@@ -33,11 +33,11 @@ SETTINGS = {
     "no-faults": (
         "", "inject no faults, to try the test itself"),
     "strict": (
-        "", "fail on each warning that may be a bug; 2 adds newer ones, and modes that cannot work"),
+        "", "also fail on the notes about the program, such as gave-up"),
     "checks": (
-        "all|default", "with all, the optional rules give findings instead of warnings"),
+        "all|default", "with all, also fail on the rules that not every system promises, such as HERD"),
     "fail-on-known-defects": (
-        "", "fail on the defects of client libraries that are otherwise only counted"),
+        "", "also fail on the defects of client libraries that only delay"),
     "time-limit": (
         "time", "how long each test of a program may take after the faults (2m; 5m without an ensemble)"),
     "accept": (

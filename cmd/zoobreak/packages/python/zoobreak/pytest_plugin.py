@@ -42,7 +42,7 @@ PLUGIN_VARIABLES = ("PYTEST_PLUGINS", "PYTEST_DISABLE_PLUGIN_AUTOLOAD")
 class Options:
     """The arguments of the marker that the plugin itself needs, and the settings that it only passes on."""
 
-    clients: int = 1
+    clients: int | None = None  # by default one runs
     faults: str | Sequence[str] = ()
     writes: str | Sequence[str] = ()
     env: Mapping[str, str | None] = dataclasses.field(default_factory=dict)
@@ -60,7 +60,7 @@ class Options:
 
     def program_flags(self) -> list[str]:
         variables = [name if value is None else f"{name}={value}" for name, value in dict(self.env).items()]
-        flags = [f"--clients={self.clients}", *repeated("--writes", self.writes)]
+        flags = [*[f"--clients={self.clients}"] * (self.clients is not None), *repeated("--writes", self.writes)]
         return flags + repeated("--env", variables) + ["--no-ensemble"] * (not self.ensemble)
 
     def hunt_flags(self) -> list[str]:
@@ -279,7 +279,7 @@ def checker_of(item: pytest.Item, options: Options) -> list[str]:
 
 def scenario_of(item: pytest.Item, options: Options) -> Path:
     for name in "clients", "writes", "finish", "servers", *["ensemble"] * (not options.ensemble):
-        if getattr(options, name) != getattr(Options(), name) and (name, options.finish) != ("finish", True):
+        if getattr(options, name) != getattr(Options(), name) and (name, getattr(options, name)) not in [("finish", True), ("clients", 1)]:
             raise SetupError(f"the marker zoobreak takes no {name!r} beside 'scenario'; set that in the scenario file")
     return scenario_file(item, str(options.scenario))
 

@@ -72,7 +72,7 @@ func (e Exception) Crash(client int) recorded.ProvokedCrash {
 	}
 }
 
-// These match the line with which a runtime or a logger introduces a trace. They define level 1 of strict, so they must not change.
+// These match the line with which a runtime or a logger introduces a trace.
 var (
 	ofExitHandler = regexp.MustCompile(`^(Exception ignored in atexit callback|Error in atexit\.)`)
 	// ofFreedTask is printed when asyncio frees the task, which may be long after its end.

@@ -80,7 +80,7 @@ func (l *List) Reported(message string) {
 	}
 }
 
-// All returns those that nothing else reports. One that was noticed at both levels has level 1.
+// All returns those that nothing else reports.
 func (l *List) All() []Exception {
 	all := List{found: slices.Clone(l.found)}
 	all.Add(l.output.exception())

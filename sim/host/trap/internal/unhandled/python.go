@@ -10,7 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
-// The exceptions of Python that only level 2 of strict includes.
+// The exceptions of Python that end a job or a group.
 
 // passesOn matches the parts of kazoo that catch an exception of the user's code, and then raise it again or store it in a result.
 var passesOn = regexp.MustCompile(`/kazoo/(recipe/watchers|retry|handlers/utils)\.py$`)

@@ -32,7 +32,9 @@ final class AnnotatedHunt {
         Handover handover = test.handover(options.env());
         if (options.scenario().isEmpty()) {
             test.addProgram(hunt, handover, options.env());
-            hunt.set("clients", Integer.toString(options.clients()));
+            if (options.clients() != HuntExtension.DEFAULT_CLIENTS) {
+                hunt.set("clients", Integer.toString(options.clients()));
+            }
             hunt.set("finish", "false");
         } else {
             addScenario(hunt, handover);

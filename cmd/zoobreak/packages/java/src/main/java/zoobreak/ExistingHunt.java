@@ -59,6 +59,8 @@ final class ExistingHunt {
         private final Handover handover;
         /** Says what has been left out because the test fails with it. */
         private final List<String> doubts = new ArrayList<>();
+        /** The same for settings of the build, whose failure is none of the program. */
+        private final List<String> omissions = new ArrayList<>();
 
         Attempts(HuntedTest test, Simulated options, DeclaredOrder order, List<String> earlier) throws IllegalAccessException {
             this.test = test;
@@ -82,7 +84,7 @@ final class ExistingHunt {
                 return result;
             }
             handover.removeSinceEngine13();
-            doubts.add("the test has run without the build's " + settings + ", because otherwise " + result.headline());
+            omissions.add("the test has run without the build's " + settings + ", because otherwise " + result.headline());
             return better(result, withCompanions());
         }
 
@@ -140,6 +142,7 @@ final class ExistingHunt {
             own.putList(Handover.COMPANIONS, companions);
             test.addProgram(hunt, own, options.env());
             handover.differences().forEach(difference -> hunt.warn("test-differs", difference));
+            omissions.forEach(omission -> hunt.warn("test-differs", omission));
             doubts.forEach(doubt -> hunt.warn("passes-on-retry", doubt));
             hunt.seeds(options.seeds());
             hunt.flags("--no-ensemble");

@@ -25,7 +25,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** In the build's JVM, it runs a hunt in place of a {@link ZoobreakTest}. In a simulated JVM, it lets the test run. Each method has its own. */
 final class HuntExtension implements TestTemplateInvocationContextProvider, InvocationInterceptor, ParameterResolver, BeforeEachCallback {
-    static final int DEFAULT_CLIENTS = 3;
+    /** A test with this value does not state its number of clients, and gets three. */
+    static final int DEFAULT_CLIENTS = 0;
     static final String JUPITER = "org.junit.jupiter.engine.JupiterTestEngine";
 
     private final SimulatedCase simulated = SimulatedCase.ofThisJvm();

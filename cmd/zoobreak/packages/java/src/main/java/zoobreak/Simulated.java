@@ -36,7 +36,7 @@ public @interface Simulated {
     /** Variables of the test: NAME=VALUE, or NAME to pass on the build's. */
     String[] env() default {};
 
-    /** Fails on each warning that may be a bug. The option zoobreak.strict does so for every test. */
+    /** Also fails on the notes about the program. The option zoobreak.strict does so for every test. */
     boolean strict() default false;
 
     /** Any of the settings that {@code zoobreak list settings} names, such as "shrink=0". Options and variables override them. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestTemplate
 @ExtendWith(HuntExtension.class)
 public @interface ZoobreakTest {
-    /** How many processes run the method. */
+    /** How many processes run the method. By default three do. */
     int clients() default HuntExtension.DEFAULT_CLIENTS;
 
     /** How many seeds run. The option zoobreak.seeds overrides it. */
@@ -75,7 +75,7 @@ public @interface ZoobreakTest {
     /** Variables of the clients: NAME=VALUE, or NAME to pass on the build's. */
     String[] env() default {};
 
-    /** Fails on each warning that may be a bug. The option zoobreak.strict does so for every test. */
+    /** Also fails on the notes about the program. The option zoobreak.strict does so for every test. */
     boolean strict() default false;
 
     /** Any of the settings that {@code zoobreak list settings} names, such as "duration=60s". Options and variables override them. */
