@@ -33,8 +33,8 @@ func (j *judge) usualException(e *entry) decision {
 		return decision{}
 	}
 	return decision{ruling: recorded.Doubted, warning: history.Warning{
-		Kind: history.OptionalRuleBroken, Rule: e.Rule, Subject: e.Signature, Message: "also without faults, " + e.Message,
-		Remedy: "if the test does not intend that, fix its cause",
+		Kind: history.OptionalRuleBroken, Rule: e.Rule, Subject: e.Signature,
+		Message: e.Rule + " is violated, also without faults: " + e.Message, Remedy: "if the test does not intend that, fix its cause",
 	}}
 }
 

@@ -90,3 +90,34 @@ func TestAClientThatExitsWithoutZooKeeperIsRestarted(t *testing.T) {
 		}
 	}
 }
+
+// loggingMember exits at the expiry, for which ZooKeeper's client has logged a trace.
+const loggingMember = `import org.apache.zookeeper.*;
+public class Member {
+    public static void main(String[] args) throws Exception {
+        var zk = new ZooKeeper(System.getenv("ZOOKEEPER"), 4000, null);
+        zk.create("/member", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        System.out.println("zoobreak: registered /member");
+        while (zk.getState().isAlive()) Thread.sleep(100);
+        if (args[0].equals("throws")) throw new IllegalStateException("no session");
+        System.exit(2);
+    }
+}`
+
+func TestATraceThatJavaHasOnlyLoggedKeepsNoClientFromARestart(t *testing.T) {
+	const classes = ".:/usr/share/java/zookeeper.jar:/usr/share/java/zookeeper-jute.jar:/usr/share/java/slf4j-api.jar:/usr/share/java/slf4j-simple.jar"
+	l := enterLibrary(t, append(strings.Split(classes, ":"), "/usr/bin/javac"))
+	if l == nil {
+		return
+	}
+	plan := fmt.Appendf(nil, `{"version": 1, "scenario": "program", "servers": 3, "clients": 1, "duration": "8s", "session_timeout": "4s",
+		"ops": [], "engine": %d, "faults": [{"kind": "expire", "who": "client 1", "at": "3s"}]}`, engine.Latest)
+	require.NoError(t, os.WriteFile(filepath.Join(l.dir, "plan.json"), plan, 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(l.dir, "Member.java"), []byte(loggingMember), 0o600))
+	l.shell("/usr/bin/javac -cp " + classes + " Member.java")
+	for ending, code := range map[string]int{"exits": 0, "throws": 1} {
+		l.program = []string{"java", "-cp", classes, "Member", ending}
+		r := l.zoobreak("run", "--plan=plan.json", "--clients=1")
+		assert.Equal(t, code, r.code, r.out+r.err)
+	}
+}

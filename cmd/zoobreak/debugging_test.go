@@ -194,7 +194,7 @@ func TestAFolderOfPlansIsARegressionTest(t *testing.T) {
 	const neverFires = `{"repro": 1, "rule": "process-crash", "signature": "process-crash: exit code 1", "engine": 6, "fired": ["at 0s on release 1 reset client 1"], "plan":
 {"version": 1, "scenario": "program", "seed": "1", "noise": 1, "servers": 3, "clients": 2, "duration": "2s", "session_timeout": "4s", "engine": 6, "ops": [],
 "faults": [{"kind": "reset", "who": "client 1", "at": "0s", "on": "release", "nth": 1}]}}`
-	fixed := strings.Replace(pinger, `sys.exit("expired")`, `session, password = 0, bytes(16)`, 1)
+	fixed := strings.Replace(pinger, `raise RuntimeError("expired")`, `session, password = 0, bytes(16)`, 1)
 	dir, zoobreak := programsIn(t, map[string]string{"bug.py": pinger, "fixed.py": fixed, "cut.json": plan, "idle.json": neverFires})
 	type line struct {
 		State, Report      string

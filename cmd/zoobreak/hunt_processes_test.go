@@ -112,7 +112,7 @@ while True:
                 s.sendall(struct.pack(">iiqiqi16s", 44, 0, 0, int(sys.argv[1]) * 1000, session, 16, password))
                 timeout, session, _, password = struct.unpack(">iqi16s", s.recv(64)[8:40])
                 if timeout == 0:
-                    sys.exit("expired")
+                    raise RuntimeError("expired")
                 while s.send(struct.pack(">iii", 8, -2, 11)) and s.recv(64):
                     time.sleep(0.5)
         except (OSError, struct.error):

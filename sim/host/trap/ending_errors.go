@@ -46,7 +46,8 @@ func (g *Guest) hasTrace(f history.ProcessFailure) bool {
 	if f.Test != nil {
 		return !systemExit.MatchString(f.Test.Message) || exitWith0.MatchString(f.Test.Message)
 	}
-	return f.Exception != "" && (!g.wasCaught(f) || g.endedThread(f))
+	isLogged := g.wasCaught(f) || g.reader.WasLoggedByJava()
+	return f.Exception != "" && (!isLogged || g.endedThread(f))
 }
 
 // noteBreak is called when a decoded connection ends.

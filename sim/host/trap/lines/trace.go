@@ -91,6 +91,11 @@ func (t *trace) readLog(line string) {
 // WasCaught reports whether the exception in Cause is one of Python that has not left every function of the main thread.
 func (r *Reader) WasCaught() bool { return r.trace.belowTop }
 
+// WasLoggedByJava reports whether the exception in Cause is one of Java that has ended no thread.
+func (r *Reader) WasLoggedByJava() bool {
+	return r.trace.format == frames.JavaTrace && len(r.trace.stack) > 0 && !javaThread.MatchString(r.trace.failure.Message)
+}
+
 // IsOfMainThread reports whether the exception in Cause has ended the main thread of a process of Java or Python.
 func (r *Reader) IsOfMainThread() bool {
 	t := &r.trace
