@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/sim/internal/stacks/remote"
 )
 
@@ -18,8 +17,8 @@ type Interpreter struct {
 	isConfirmed          bool // the layout is built in, or a frame has fitted it
 	minor                int
 	runtime, runtimeSize uint64
-	functions            map[[2]string]history.Site // by name and file
-	codes                map[uint64]history.Site    // see Functions
+	functions            map[uint64]*function    // by code object
+	codes                map[uint64]history.Site // see Functions
 }
 
 const unknownPython = "its Python is not CPython 3.8 or later"
@@ -40,7 +39,7 @@ func Attach(m *remote.Memory, maps string) *Interpreter {
 	p := &Interpreter{
 		Memory: m, runtime: symbols["_PyRuntime"], runtimeSize: library.Size,
 		types:     types{symbols["PyCell_Type"], symbols["PyCode_Type"], symbols["PyUnicode_Type"], symbols["PyBytes_Type"], symbols["PyTuple_Type"]},
-		functions: map[[2]string]history.Site{}, codes: map[uint64]history.Site{},
+		functions: map[uint64]*function{}, codes: map[uint64]history.Site{},
 	}
 	named := release.FindStringSubmatch(library.Name)
 	if symbols["Py_Version"] != 0 {
@@ -169,15 +168,9 @@ func (p *Interpreter) frameAt(address uint64) remote.Frame {
 	if !p.isConfirmed {
 		p.confirm(address, code)
 	}
-	key := [2]string{p.text(p.U64(code + p.name)), p.text(p.U64(code + p.file))}
-	if _, known := p.functions[key]; !known {
-		p.functions[key] = frames.Python(key[0], key[1], 0)
-	}
-	f := remote.Frame{Site: p.functions[key], Variables: address + p.variables}
-	f.Line = p.line(code, address)
-	for _, names := range p.names {
-		f.Slots += int(p.U64(p.U64(code+names) + sizeOfObject))
-	}
+	function := p.functionOf(code)
+	f := remote.Frame{Site: function.site, Variables: address + p.variables, Slots: function.slots}
+	f.Line = p.line(function, code, address)
 	return f
 }
 

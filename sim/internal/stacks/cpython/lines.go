@@ -1,8 +1,8 @@
 package cpython
 
 // line returns the one that a frame is executing.
-func (p *Interpreter) line(code, frame uint64) int {
-	table, first := p.contentOf(p.U64(code+p.lines)), int(p.U32(code+p.firstLine))
+func (p *Interpreter) line(f *function, code, frame uint64) int {
+	table, first := f.lines, f.firstLine
 	switch {
 	case p.minor >= 11:
 		return first + inLocations(table, int(p.U64(frame+p.instruction)-code-p.bytecode)/2)

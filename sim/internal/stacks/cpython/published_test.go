@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/sim/internal/stacks/remote"
 )
 
@@ -93,7 +92,7 @@ func (m process) stack() (stack []remote.Frame, err error) {
 	var memory remote.Memory
 	err = memory.Visit(m, func() {
 		p := &Interpreter{
-			Memory: &memory, minor: 16, runtime: atRuntime, functions: map[[2]string]history.Site{},
+			Memory: &memory, minor: 16, runtime: atRuntime, functions: map[uint64]*function{},
 			types: types{cellType, codeType, strType, bytesType, tupleType},
 		}
 		p.readLayout()
