@@ -56,12 +56,37 @@ func (h *hunt) budgetFor(f Found) *effort.Budget {
 	switch {
 	case !h.ShrinkByCost || !f.profile().Guests: // without guests, a run takes milliseconds
 		return nil
-	case h.searchesOn(f): // each is wanted, and shrinks alike in any shard
-		return effort.After(1, effort.Of(f.Outcome))
+	case h.searchesOn(f): // they must not use up that of a later finding which ends the hunt
+		return h.onTheWay.forFinding(effort.Of(f.Outcome), h.work)
 	case h.budget == nil:
 		h.budget = effort.After(h.summary.Runs, h.work)
 	}
 	return h.budget
+}
+
+// sharedBudget is that of the findings after which a hunt goes on. A long search earns a new one, so that its late findings are
+// shrunk too.
+type sharedBudget struct {
+	budget *effort.Budget
+	since  uint64 // the work of the search when it was made
+}
+
+// forFinding takes the work of the finding's run, and that of the search so far.
+func (b *sharedBudget) forFinding(run, search uint64) *effort.Budget {
+	if b.budget == nil || b.budget.IsEarnedBy(search-b.since) {
+		b.budget, b.since = effort.After(1, run), search
+	}
+	return b.budget
+}
+
+// triesFrom returns the runs of shrinking that findings have had from a budget.
+func (h *hunt) triesFrom(b *effort.Budget) (runs int) {
+	for _, t := range h.triaged {
+		if b != nil && t.seen.Budget == b {
+			runs += t.result.Runs
+		}
+	}
+	return runs
 }
 
 // looksForWorse reports whether the hunt goes on after a finding, to find a more informative one. A budget is not spent on

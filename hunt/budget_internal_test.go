@@ -132,3 +132,23 @@ func TestRealClientsGetTriesBeyondTheBudget(t *testing.T) {
 		require.Equal(t, ofClients, s.hasTriesLeft())
 	}
 }
+
+func TestTheFindingsOfAHuntThatKeepsGoingShareABudget(t *testing.T) {
+	h := &hunt{Config: Config{ShrinkByCost: true, KeepGoing: true}}
+	run := &outcome.Outcome{Events: 10_000}
+	f := Seen(scenarios.Guests("g", 3, 1, 4e9, 10e9, func(*guest.Process, []workloads.Op) {}), nil, run, outcome.Finding{})
+	f.Budget = h.budgetFor(f)
+	for range 39 {
+		h.countWork(run)
+	}
+	require.Same(t, f.Budget, h.budgetFor(f))
+	h.triaged = []triaged{{f, Found{Runs: livenessTries}}}
+	s := &shrinking{Triager: Triager{Quick: true, earlierTries: h.triesFrom(f.Budget)}, found: &Found{}, ofClients: true}
+	s.smallest.Store(&scenarios.Plan{Faults: make([]fault.Clause, 9)})
+	require.False(t, s.hasTriesLeft())
+
+	h.countWork(run)
+	later := h.budgetFor(f)
+	require.NotSame(t, f.Budget, later, "a long search earns a new one")
+	require.Zero(t, h.triesFrom(later))
+}

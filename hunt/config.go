@@ -24,6 +24,8 @@ type Config struct {
 	AfterSeeds func(step string)
 	// Finished, if set, gets a finding that is shrunk and confirmed while the search goes on. The listener gets it at the end.
 	Finished func(Found)
+	// Located, if set, gets a finding that has been replayed for its lines, before shrinking it takes long.
+	Located func(Found)
 
 	Scenarios []*scenarios.Scenario
 	From, To  uint64          // seeds, both included

@@ -18,3 +18,10 @@ func RecordOf(s *scenarios.Scenario, seed uint64, out *outcome.Outcome) Run {
 func FirstPlan(ctx context.Context, pool *worker.Pool, s *scenarios.Scenario, seed scenarios.Seed) (*scenarios.Plan, error) {
 	return newSeeds(&Config{}, runnerOf(ctx, pool)).firstPlan(trial.ProfileOf(s), seed)
 }
+
+// Locating returns the triager as a hunt sets it up, after a run with so many events.
+func (t Triager) Locating(events uint64, seen outcome.Outcome, located func(Found)) Triager {
+	seen.Events = events
+	t.first, t.located = &seen, located
+	return t
+}

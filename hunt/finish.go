@@ -51,11 +51,24 @@ func (h *hunt) finish(seen Found, i int) (Found, error) {
 	if h.Listen.Closer != nil {
 		h.Listen.Closer(seen.Finding, i+1, len(h.seen))
 	}
-	f, err := h.triage(seen, func(*Triager) {})
+	f, err := h.triage(seen, func(t *Triager) { t.located = h.announcerOfLines(seen) })
 	if err == nil {
 		h.done = append(h.done, triaged{seen, f})
 	}
 	return f, err
+}
+
+// announcerOfLines returns Triager.located. It is nil for a finding that another one is reported ahead of, unless all are wanted.
+func (h *hunt) announcerOfLines(seen Found) func(Found) {
+	if !h.KeepGoing && h.secondary(seen) {
+		return nil
+	}
+	return func(f Found) {
+		f.Seed = seen.Seed
+		if h.Config.Located != nil {
+			h.Config.Located(f)
+		}
+	}
 }
 
 // tellAll tells the findings, the most informative first. Variants come after all of those, because they take the most runs.

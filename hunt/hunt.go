@@ -42,7 +42,8 @@ type hunt struct {
 	done     []triaged      // those of seen that have had their triage
 	triaged  []triaged      // the findings and variants whose runs their siblings may share
 	work     uint64         // of all runs of the search
-	budget   *effort.Budget // that the findings share; nil before the first
+	budget   *effort.Budget // that the findings share which end the hunt; nil before the first
+	onTheWay sharedBudget   // of those after which it goes on
 	// loadsChecked names the scenarios whose load has had its control run.
 	loadsChecked []string
 	// firstUndecided is the first run without a verdict. LikeFirst counts those with its reason, itself included.

@@ -40,7 +40,7 @@ func TestMain(m *testing.M) {
 }
 
 func find(name string) (*scenarios.Scenario, error) {
-	for _, s := range []*scenarios.Scenario{servers(), drifter(), hanger(), idler(), blind(), sighted(), idle(), brief(), crasher(), creator(true), creator(false)} {
+	for _, s := range []*scenarios.Scenario{servers(), drifter(), hanger(), idler(), blind(), sighted(), idle(), brief(), crasher(), creator(true), creator(false), sulker(time.Second), sulker(slowRecovery)} {
 		if s.Name == name {
 			return s, nil
 		}

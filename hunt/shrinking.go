@@ -27,15 +27,20 @@ type shrinking struct {
 	err         error                          // the first of the runner; it ends the search
 	passed      map[string]bool                // the compact plans without faults that do not show the finding; later passes ask for them again
 
+	sure      failing // the smallest plan that has failed with the full waits
+	hasty     bool    // see hastily
+	work      uint64  // of the candidates so far
+	withLines *Found  // see locateIfDue
+
 	keep      shrink.Premises
 	liveness  bool // the finding is that something never happens
 	ofClients bool // only clients are real processes
 	leastRuns int  // are made however costly they are, once a premise has required a second search
 }
 
-// shrink sets f.Plan to the smallest plan that it finds from f.Original. It returns the run of that plan, or nil if that is the original.
-func (t Triager) shrink(f *Found, signature string) (*outcome.Outcome, error) {
-	s := &shrinking{Triager: t, found: f, signature: signature, passed: map[string]bool{}}
+// shrink sets f.Plan to the smallest plan that it finds from f.Original, and returns the search.
+func (t Triager) shrink(f *Found, signature string) *shrinking {
+	s := &shrinking{Triager: t, found: f, signature: signature, passed: map[string]bool{}, sure: failing{plan: f.Original}}
 	s.smallest.Store(f.Original)
 	s.originalRun = sync.OnceValue(s.runOriginal)
 	s.keep, s.liveness = s.knownPremises()
@@ -47,19 +52,24 @@ func (t Triager) shrink(f *Found, signature string) (*outcome.Outcome, error) {
 		start = s.nameRequests(fails)
 	}
 	start = s.nameDelays(start)
-	search := func() *scenarios.Plan { return s.searchAhead(start, fails) }
-	f.Plan = search()
-	f.Plan = s.keepPremises(s.dropUnfired(f.Plan, s.fails), fails, search)
-	if s.err == nil && !s.isSmallEnough(f.Plan) {
-		s.anchor(fails)
-	}
+	f.Plan = s.hastily(func() *scenarios.Plan { return s.reduce(start, fails) })
 	if s.err != nil {
-		f.Notes = append(f.Notes, "Shrinking was stopped early; zoobreak shrink continues it.")
+		f.Notes = append(f.Notes, stoppedNote)
 	} else if len(f.Plan.Faults) > fewFaults && f.Runs > 0 && t.budget != nil && !s.affordable() {
 		f.Notes = append(f.Notes, "Shrinking has spent its budget, and fewer faults may be enough. To search longer, give the plan to zoobreak shrink, or set ZOOBREAK_SHRINK to a number of runs.")
 	}
 	f.shrunkTo(f.Plan)
-	return s.best, s.err
+	return s
+}
+
+// reduce searches from a plan, and makes the result one that a fixed program passes and that survives an edit.
+func (s *shrinking) reduce(start *scenarios.Plan, fails func(*scenarios.Plan) bool) *scenarios.Plan {
+	search := func() *scenarios.Plan { return s.searchAhead(start, fails) }
+	p := s.keepPremises(s.dropUnfired(search(), s.fails), fails, search)
+	if s.err != nil || s.isSmallEnough(p) {
+		return p
+	}
+	return s.anchor(p, fails)
 }
 
 // searchAhead is search with the runs that are left. If they are expensive, idle workers run the next candidates early.
@@ -85,6 +95,9 @@ func (s *shrinking) search(p *scenarios.Plan, fails func(*scenarios.Plan) bool, 
 		return p
 	}
 	searches := shrink.LimitsOf(s.found.Scenario, s.found.Original, s.keep)
+	if s.Quick && s.budget != nil {
+		searches = searches.Impatient()
+	}
 	p, guesses := searches.Guess(p, s.cluesWithRequests(), s.signature, fails, runs)
 	if s.budget == nil {
 		p, _ = searches.Shrink(p, fails, runs-guesses, s.Quick)
@@ -133,7 +146,7 @@ func (s *shrinking) hasTriesLeft() bool {
 	}
 	isService := (s.keep.Conditions || s.keep.Invariant) && !s.Quick
 	isCluttered := !s.Quick && len(p.Faults) > fewFaults // nobody can review that plan, and its runs are cheap
-	return (s.liveness || s.ofClients || isService || isCluttered) && s.found.Runs < tries && len(p.Faults) > few
+	return (s.liveness || s.ofClients || isService || isCluttered) && s.earlierTries+s.found.Runs < tries && len(p.Faults) > few
 }
 
 // fails runs a candidate, and reports whether it shows the finding.
@@ -145,6 +158,7 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 	if s.err != nil || s.isControl(c) && s.passed[string(c.Compact())] {
 		return false
 	}
+	s.locateIfDue()
 	if s.ahead != nil {
 		s.ahead.beginFrom(c)
 	}
@@ -154,13 +168,13 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 		return false
 	}
 	f.Runs++
+	s.work += effort.Of(out)
 	finding, shown := out.Find(s.signature)
 	shown = shown && (finding.Signature == s.signature || finding.Signature == s.finestSignature()) && !s.lacksPeer(c, finding)
 	shown = shown && !s.gainsCause(finding) && showsAll(out, s.keeps) && !s.losesWrites(out) && !s.movesAssertion(finding)
 	shown = shown && !s.changesBlame(s.trialOf(c), out) && !s.slides(out, finding)
 	if shown {
-		s.best = out
-		s.smallest.Store(c)
+		s.accept(c, out)
 	} else if s.isControl(c) && out.Events > 0 {
 		s.passed[string(c.Compact())] = true
 	}
@@ -171,6 +185,15 @@ func (s *shrinking) fails(c *scenarios.Plan) (shown bool) {
 		s.Progress(reports.ShrinkStep{Runs: f.Runs, Size: f.Shrinking[len(f.Shrinking)-1].Size})
 	}
 	return shown
+}
+
+// accept makes a candidate the best plan.
+func (s *shrinking) accept(c *scenarios.Plan, out *outcome.Outcome) {
+	if s.trialOf(c).Mode != trial.Hasty {
+		s.sure = failing{c, out}
+	}
+	s.best = out
+	s.smallest.Store(c)
 }
 
 // gainsCause reports whether a finding that stood alone follows from another in a candidate, which then shows a different bug.
@@ -195,19 +218,22 @@ func (s *shrinking) finestSignature() string {
 }
 
 // anchor replaces the instants of the plan's faults by triggers, with the runs that are left.
-func (s *shrinking) anchor(fails func(*scenarios.Plan) bool) {
+func (s *shrinking) anchor(p *scenarios.Plan, fails func(*scenarios.Plan) bool) *scenarios.Plan {
 	f := s.found
-	if s.Runs-f.Runs < 2 || !s.affordable() || !slices.ContainsFunc(f.Plan.Faults, func(c fault.Clause) bool { return !c.Waits() }) {
-		return
+	if s.Runs-f.Runs < 2 || !s.affordable() || !slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return !c.Waits() }) {
+		return p
 	}
 	out := s.best
 	if out == nil || out.History == nil {
 		f.Runs++
-		out, s.err = s.runner.Outcome(f.of.Trial(trial.Inspect, f.Plan, trial.History))
+		inspect := f.of.Trial(trial.Inspect, p, trial.History)
+		inspect.Mode = s.mode()
+		out, s.err = s.runner.Outcome(inspect)
 	}
-	if s.err == nil && out.History != nil { // a worker that crashes leaves none
-		f.Plan = shrink.Anchor(f.Plan, out.History, fails, s.Runs-f.Runs)
+	if s.err != nil || out.History == nil { // a worker that crashes leaves none
+		return p
 	}
+	return shrink.Anchor(p, out.History, fails, s.Runs-f.Runs)
 }
 
 // shrunkTo records the progress of shrinking.

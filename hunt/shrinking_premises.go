@@ -48,8 +48,7 @@ func (s *shrinking) keepPremises(p *scenarios.Plan, fails func(*scenarios.Plan) 
 		if p = s.restored(p, keep); fails(p) {
 			continue
 		}
-		s.best = nil
-		s.smallest.Store(s.found.Original)
+		s.returnTo(failing{plan: s.found.Original})
 		s.Runs = max(s.Runs, s.leastRuns)
 		p = search()
 	}

@@ -23,6 +23,9 @@ func (s *shrinking) trialOf(c *scenarios.Plan) trial.Trial {
 	t := of.Trial(trial.Shrink, c, of.Timeline|trial.HistoryOfFailure.If(len(s.unlike) > 0))
 	t.Keep |= trial.Timetable.If(!hasFaults(c) || c.AimsAtZooKeeper != s.found.Original.AimsAtZooKeeper)
 	t.Keep |= trial.History.If(s.ofClients && s.isControl(c)) // the report needs it too; that of servers is too large to keep
+	if !t.Keep.Has(trial.Timetable) {                         // later guesses, controls and the report reuse those runs
+		t.Mode = s.mode()
+	}
 	if of.Processes {
 		t.Shared = sharedTime(s.smallest.Load(), c)
 	}

@@ -39,6 +39,9 @@ type Triager struct {
 	clues  *shrink.Clues    // of the plan that is triaged; may be nil
 	budget *effort.Budget   // if set, it limits shrinking too, which then leaves out the costly passes
 
+	earlierTries int         // the costly runs of shrinking that other findings have had from that budget
+	located      func(Found) // if set, it gets the finding with its lines before shrinking takes long
+
 	onApache bool // the clients are those of Apache's servers
 }
 
@@ -96,6 +99,9 @@ func (h *hunt) triager(seen Found) Triager {
 	t.allowForApache(seen)
 	t.first = seen.Outcome
 	t.clues, t.budget, t.keeps = seen.clues, seen.Budget, h.otherAnomalies(seen)
+	if t.Quick {
+		t.earlierTries = h.triesFrom(seen.Budget)
+	}
 	switch {
 	case h.KeepGoing || !h.secondary(seen):
 	case t.budget != nil && (h.looksPast(seen.Finding) || len(h.siblings(seen)) > 0 || !t.budget.Allows(effort.Shrinking)):
@@ -149,8 +155,12 @@ func (t Triager) triage(of trial.Profile, p *scenarios.Plan, signature string) (
 func (t Triager) shrinkAndConfirm(of trial.Profile, p *scenarios.Plan, signature string) (Found, error) {
 	t.runner = t.runner.Paying(t.budget)
 	f := Found{Scenario: of.Scenario, of: of, Original: p, Replays: reports.Replays{Of: t.Replays}}
-	best, shrinking := t.shrink(&f, signature)
+	s := t.shrink(&f, signature)
+	best := s.best
 	err := t.confirm(&f, signature, cmp.Or(best, t.seen))
+	if halt := cmp.Or(s.err, err); trial.HaltOf(halt) != 0 && f.Reproduced == 0 && s.withLines != nil {
+		return *s.withLines, halt // its lines say more than a smaller plan would
+	}
 	if f.Of == 0 && best != nil {
 		f.Outcome = best
 		f.Finding, _ = best.Find(signature)
@@ -160,8 +170,8 @@ func (t Triager) shrinkAndConfirm(of trial.Profile, p *scenarios.Plan, signature
 		f.shrunkTo(p)
 		err = t.confirm(&f, signature, t.seen)
 	}
-	if shrinking != nil {
-		return f, fmt.Errorf("shrinking: %w", shrinking)
+	if s.err != nil {
+		return f, fmt.Errorf("shrinking: %w", s.err)
 	}
 	return f, err
 }

@@ -62,6 +62,8 @@ type Options struct {
 	ReviveKilled bool
 	// EraseData makes this a control run too. It ends by erasing the servers, and warns if a ready workload does not notice.
 	EraseData bool
+	// Hasty shortens long waits after the faults. A program that is only slow may then fail, so the verdict must not be reported.
+	Hasty bool
 	// Variation makes this a control run for a question of an earlier one.
 	Variation Variation
 	// Questions, if set, gets what the run leaves open, before Judged is called. The caller then makes the control runs.
@@ -92,6 +94,7 @@ func (b *binding) run(o Options, archives deployment.Archives, v *view.View) (ou
 		Observing: b.observing(o.Observer), EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return b.newService(o, a) },
 	}
 	options.KeepRunning = p.KeepRunning
+	options.Hasty = o.Hasty
 	options.Judged = func(out *outcome.Outcome) {
 		b.scenario.closeLedger(out) // the runner adds the warnings that depend on the verdict
 		o.Questions.Cache = suspectCache(v, p, o, out)

@@ -76,6 +76,11 @@ func (t *frameworkTest) follow(ctx context.Context, cfg *hunt.Config) {
 			t.announce(f)
 		}
 	}
+	cfg.Located = func(f hunt.Found) {
+		if t.sequence.IsNews(f) {
+			t.announce(f)
+		}
+	}
 	t.sequence.Failing = func(f hunt.Found) {
 		if ctx.Err() == nil { // otherwise the result follows at once
 			f.Notes = []string{"It was saved as it was found, before shrinking."}

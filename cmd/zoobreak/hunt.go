@@ -277,6 +277,7 @@ func (h *plainHunt) start(t *regression.Test, cfg *hunt.Config) (err error) {
 		}
 	}
 	cfg.Listen, cfg.AfterSeeds, cfg.Finished = h.listener(), h.step, h.saveFinished
+	cfg.Located = h.saveWithLines
 	if f.result != "" { // what nobody will read is not kept: it grows with every run
 		cfg.Listen.Record = h.result.Add
 	}

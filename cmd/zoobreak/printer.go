@@ -43,6 +43,7 @@ type printer struct {
 	search  *searchStatus // nil outside a hunt
 	endWait func()        // see awaitFirstSeed
 	saved   publisher
+	drafts  []string        // the names of the findings that were saved as they were seen
 	summary strings.Builder // for the page of the hunt
 	started time.Time
 	err     error
@@ -179,11 +180,19 @@ func (p *printer) undecided(o *outcome.Outcome) {
 func (p *printer) saveAsSeen(f hunt.Found) {
 	if f.Plan != nil && !f.SavedIn(p.dir) {
 		f.Notes = []string{"It was saved as it was found; zoobreak shrink makes it smaller."}
+		p.drafts = append(p.drafts, f.Name())
 		dir, err := p.saved.publish(f, p.dir, false)
 		if isSlow := len(f.Scenario.Commands()) > 0 && time.Since(p.started) > longWait; isSlow && err == nil && !p.json {
 			p.clearProgress()
 			printable.Fprintf(os.Stderr, "%s\n", sighting(f, dir))
 		}
+	}
+}
+
+// saveWithLines replaces what saveAsSeen has written, but not the shrunk finding of an earlier hunt.
+func (p *printer) saveWithLines(f hunt.Found) {
+	if slices.Contains(p.drafts, f.Name()) {
+		p.saveFinished(f)
 	}
 }
 

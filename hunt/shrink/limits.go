@@ -14,6 +14,8 @@ type Limits struct {
 	terms    scenarios.Terms
 	original *scenarios.Plan
 	keep     Premises
+
+	impatient bool // see Impatient
 }
 
 // LimitsOf returns the limits of the plans that shrinking may make of an original.

@@ -90,13 +90,14 @@ func (s *shrinker) knobs() {
 }
 
 type shrinker struct {
-	best      *scenarios.Plan
-	fails     func(*scenarios.Plan) bool
-	left      int
-	successes int
-	quick     bool                       // see Limits.Shrink
-	passing   map[[sha256.Size]byte]bool // the plans that did not fail, by their hash
-	passed    *scenarios.Plan            // the candidate of the last try, if that ran it and it did not fail
+	best        *scenarios.Plan
+	fails       func(*scenarios.Plan) bool
+	left        int
+	successes   int
+	passedInRow int                        // the runs since the last success
+	quick       bool                       // see Limits.Shrink
+	passing     map[[sha256.Size]byte]bool // the plans that did not fail, by their hash
+	passed      *scenarios.Plan            // the candidate of the last try, if that ran it and it did not fail
 
 	limits     *Limits
 	lengthened bool // they have given a candidate its duration back
@@ -105,7 +106,7 @@ type shrinker struct {
 // try runs a changed copy of the best plan and keeps it if it fails as well. Neither the best plan nor one that has passed is run again.
 func (s *shrinker) try(change func(*scenarios.Plan)) bool {
 	s.passed = nil
-	if s.left == 0 {
+	if s.left == 0 || s.hasStoppedGaining() {
 		return false
 	}
 	c := *s.best
@@ -131,9 +132,10 @@ func (s *shrinker) try(change func(*scenarios.Plan)) bool {
 			s.passing = map[[sha256.Size]byte]bool{}
 		}
 		s.passing[hash], s.passed = true, &c
+		s.passedInRow++
 		return false
 	}
-	s.best = &c
+	s.best, s.passedInRow = &c, 0
 	s.successes++
 	return true
 }

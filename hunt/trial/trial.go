@@ -92,7 +92,7 @@ func (e Evidence) If(wanted bool) Evidence {
 	return 0
 }
 
-// Mode is an unusual way to run a plan, which answers a question about the test.
+// Mode is an unusual way to run a plan, which answers a question about the test or guides shrinking.
 type Mode string
 
 // The modes.
@@ -100,6 +100,7 @@ const (
 	ReviveKilled Mode = "revive-killed" // killed incarnations may wind down some time after the faults
 	SecondRun    Mode = "second-run"    // the plan runs twice in one process, and the second outcome is the result
 	EraseData    Mode = "erase-data"    // see scenarios.Options.EraseData
+	Hasty        Mode = "hasty"         // see scenarios.Options.Hasty
 )
 
 // For returns the same trial with another purpose.

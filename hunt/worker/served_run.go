@@ -72,6 +72,7 @@ func (r *servedRun) options() scenarios.Options {
 		KnownLoops:   q.Loops,
 		ReviveKilled: q.Mode == trial.ReviveKilled,
 		EraseData:    q.Mode == trial.EraseData,
+		Hasty:        q.Mode == trial.Hasty,
 		Variation:    q.Variation,
 		Questions:    &r.questions,
 		Ended:        func() { r.judging.lap() },

@@ -23,6 +23,9 @@ func After(runs int, work uint64) *Budget {
 	return &Budget{total: max(least, seeds*work/uint64(runs), work/2)}
 }
 
+// IsEarnedBy reports whether a search with so much work is worth the whole budget.
+func (b *Budget) IsEarnedBy(work uint64) bool { return work/2 >= b.total }
+
 // Step is a use of a budget. Its value is the percentage of the budget at which it must end, so that later steps get the rest.
 type Step uint64
 

@@ -29,10 +29,11 @@ type entry struct {
 	exact bool
 }
 
-// key is all of a trial that can change its verdict or its digest. A purpose that reuses results has no mode, and whole runs.
+// key is all of a trial that can change its verdict or its digest. A purpose that reuses results has whole runs.
 type key struct {
 	scenario, source string
 	keep             trial.Evidence
+	mode             trial.Mode
 	isolated         bool // results from before the isolation may be wrong
 }
 
@@ -40,7 +41,7 @@ type key struct {
 const changesRun = trial.Sample | trial.FullObservation | trial.ProcessSites
 
 func (r *Runner) keyOf(t trial.Trial) key {
-	k := key{scenario: t.Of.Name, keep: t.Keep & changesRun, isolated: r.Isolation(t.Of.Name) != nil}
+	k := key{scenario: t.Of.Name, keep: t.Keep & changesRun, mode: t.Mode, isolated: r.Isolation(t.Of.Name) != nil}
 	k.source = string(t.Plan)
 	if t.Plan == nil { // only the tries of roots are reused, and their run names their plan
 		k.source = fmt.Sprint(t.Try.Run)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/declared"
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
@@ -17,6 +18,8 @@ import (
 const (
 	// unknownLease is assumed where a service records no lease. It is the default of etcd's locks.
 	unknownLease = time.Minute
+	// hastyBackoff is how long a program may back off in a hasty run.
+	hastyBackoff = time.Minute
 	// awaitStep is the least time between two looks at the history.
 	awaitStep = 500 * time.Millisecond
 )
@@ -139,7 +142,11 @@ func (w *world) convergeTime(expected bool) time.Duration {
 	if !expected {
 		usual = max(usual, checks.LeastConverge)
 	}
-	return cmp.Or(checks.Converge, usual+2*w.scenario.Backoff)
+	converge := cmp.Or(checks.Converge, usual+2*w.scenario.Backoff)
+	if w.options.Hasty {
+		return min(converge, properties.UsualRecovery(w.session())+hastyBackoff)
+	}
+	return converge
 }
 
 // awaitScaledFaults runs past the plan's duration, until faults that were made longer have had their time.

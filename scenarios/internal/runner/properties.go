@@ -83,6 +83,9 @@ func (w *world) newWait() recorded.Wait {
 	}
 	wait := properties.NewWait(w.now(), w.session()+w.scenario.Backoff, converge, w.scenario.GuestChecks.Converge)
 	wait.Recovery = max(wait.Recovery, leastRecovery)
+	if w.options.Hasty {
+		wait.Stay = properties.UsualRecovery(w.session())
+	}
 	if q := w.scenario.Quorum; q != nil {
 		wait.Quorum = &recorded.Quorum{Servers: q.Servers, Tolerates: q.Tolerates, FailOver: w.session()}
 		if checks, backoff := w.scenario.GuestChecks, w.scenario.Backoff; backoff > 0 && !w.plan.Rules.FixedPropertyTimes {

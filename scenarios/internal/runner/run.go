@@ -21,7 +21,7 @@ import (
 // Options are those of scenarios.Options that are about running, and not about checking.
 type Options struct {
 	History, Trace, CrashPoints, ReviveKilled bool
-	EraseData, KeepRunning                    bool
+	EraseData, KeepRunning, Hasty             bool
 	Until                                     uint64
 	Look                                      *divergence.Window
 	Guest                                     guest.Options
