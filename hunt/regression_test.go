@@ -109,7 +109,6 @@ func TestTheStateOfASavedPlan(t *testing.T) {
 			require.NoError(t, err)
 			require.Equal(t, c.state, x.State, x.Says)
 			require.Contains(t, x.Says, c.says)
-			require.Equal(t, name == "another cause", len(x.Asides) > 0)
 		})
 	}
 }

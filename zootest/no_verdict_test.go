@@ -23,7 +23,7 @@ func keepsJob(p *Process) {
 func locksAlone(p *Process) {
 	withSession(p, func(conn *zk.Conn) {
 		for ; p.Running(); time.Sleep(time.Second) {
-			if _, _, err := conn.Exists("/"); err == nil && p.Index() == 0 {
+			if _, _, err := conn.Exists("/"); err == nil && p.Index() == 1 {
 				p.Acquired(0)
 				p.Released()
 			}
@@ -87,7 +87,7 @@ func TestAFailureOfAControlRunHasAPlan(t *testing.T) {
 	passed, output := victim(t, dir, "^FailsInControl$", "-zoobreak.seeds=1..5", "-zoobreak.shrink=0")
 	require.False(t, passed, output)
 	require.Contains(t, output, "the total is wrong")
-	require.Len(t, files(t, filepath.Join(dir, "testdata/zoobreak/FailsInControl/*.json")), 1)
+	require.Len(t, files(t, filepath.Join(dir, "testdata/zoobreak/FailsInControl*.json")), 1)
 	passed, output = victim(t, dir, "^FailsInControl$", "-zoobreak.seeds=0")
 	require.False(t, passed, output)
 	require.Contains(t, output, "the total is wrong")

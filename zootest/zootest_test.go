@@ -186,7 +186,7 @@ func TestACleanHuntSaysHowFarItReaches(t *testing.T) {
 func TestAHuntThatProvesNothingFails(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Lazy$")
 	require.False(t, passed)
-	require.Contains(t, output, "zootest: 3 runs prove nothing: 3 vacuous, 0 undecided")
+	require.Contains(t, output, "zootest: no verdict: 3 runs prove nothing: 3 vacuous, 0 undecided")
 	require.Contains(t, output, "Connect to p.Servers() through p.Dial")
 	require.NotContains(t, output, advice.Unfired)
 }
