@@ -38,7 +38,7 @@ func TestATestRunnerMustFinish(t *testing.T) {
 	assert.Contains(t, r.out, `test_it.py", line 8, in test_late`)
 
 	assert.Contains(t, with("run", "--clients", "1", "--env", "WAIT=999").out, "is still running the test test_late")
-	assert.NotContains(t, with("run", "--clients", "1", "--finish=false").out, "test_late")
+	assert.NotContains(t, with("run", "--clients", "1", "--env", "WAIT=9999", "--finish=false").out, "test_late")
 
 	file := filepath.Join(dir, "out/program-seed-1/plan.json")
 	plan, err := os.ReadFile(file)

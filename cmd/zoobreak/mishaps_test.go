@@ -118,7 +118,7 @@ func TestEachDistinctDeathOfADriverIsReported(t *testing.T) {
     done
 `
 	r := hunt(file, "--seeds", "1..2", "-v")
-	assert.Equal(t, 0, r.code, r.out+r.err)
+	assert.Equal(t, 2, r.code, r.out+r.err)
 	assert.Equal(t, 1, strings.Count(r.out, "dies with exit code 1: no socket for"), r.out)
 	assert.Contains(t, r.out, "dies with signal 11")
 	assert.NotContains(t, r.out, "no process crashes")

@@ -214,7 +214,7 @@ func TestALostModeLeavesATestWithoutAVerdict(t *testing.T) {
 	resultOfTest(t, run, 0, "--accept=toolchain-limit")
 }
 
-func TestAFindingOfLevel2ReplaysAtThatLevel(t *testing.T) {
+func TestAStormOfAStrictHuntReplaysWithoutThatSetting(t *testing.T) {
 	slowtest.EndToEnd(t)
 	if !netns.Enter(t) {
 		return
@@ -227,7 +227,7 @@ func TestAFindingOfLevel2ReplaysAtThatLevel(t *testing.T) {
 	r := run("hunt", "--seeds=1", "--shrink=0", "--strict=2")
 	require.Equal(t, 1, r.code, r.out+r.err)
 	assert.Equal(t, 1, run("replay", onlyFinding(t, dir)).code)
-	assert.Contains(t, run("replay", onlyFinding(t, dir), "--strict=0").out, "strict was 2, and is not set now")
+	assert.Equal(t, 1, run("replay", onlyFinding(t, dir), "--strict=0").code)
 }
 
 func TestAVariableDoesNotTurnOffAnExistingTest(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/engine"
@@ -53,8 +52,8 @@ func Conclude(results ...verdict.Result) Conclusion {
 		severalNames := slices.ContainsFunc(results, func(r verdict.Result) bool { return r.Name != "" && r.Name != results[0].Name })
 		c.Why = printable.Line(v.Explain(severalNames))
 	}
-	if v.Status == verdict.Undecided {
-		c.Why = strings.TrimSuffix("no verdict: "+cmp.Or(c.Why, printable.Line(v.Reasons[0].Text)), ": ")
+	if v.Status == verdict.Undecided && len(results) > 1 { // a single run has printed its own reason
+		c.Why = "no verdict: " + cmp.Or(c.Why, printable.Line(v.Reasons[0].Text))
 	}
 	return c
 }
