@@ -61,7 +61,7 @@ func TestNoStatementIsDroppedInSilence(t *testing.T) {
 		code, says := 0, `eventually "ok": judged`
 		switch {
 		case !p.readable:
-			says = `warning: eventually "ok": .*could not be read`
+			code, says = 2, `warning: eventually "ok": .*could not be read`
 		case !p.holds && p.now-max(p.falseSince, faultsEnd) > allowed:
 			code, says = 1, `"ok" does not hold when the program ends`
 		case !p.holds:

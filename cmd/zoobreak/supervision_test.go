@@ -37,7 +37,7 @@ func TestWhatWasReadyMustBeReadyAgain(t *testing.T) {
 		{120, "    ready: 6379", `Ready again 1m\S+ late: db1`, 1},
 		{9999, "    ready: 6379", "port 6379 of db1 refuses connections", 1},
 		{9999, "ready: redis-cli -e -h db ping", "Not ready again: the system", 1},
-		{2, "    ready: redis-cli -h db setnx once 1 | grep 1", "fails when it is repeated", 0},
+		{2, "    ready: redis-cli -h db setnx once 1 | grep 1", "fails when it is repeated", 2},
 	} {
 		_, zoobreak := programsIn(t, map[string]string{"db.yaml": fmt.Sprintf(slowToReturn, c.seconds, c.ready)})
 		r := zoobreak("hunt", "db.yaml", "--seeds=1..2", "--workers=1", "--shrink=0")
