@@ -242,6 +242,7 @@ func (d *draft) drawRoot(key rng.Key) {
 		p.Root.Mixed = mixedSegments
 	}
 	p.Root.FixedBoots = d.kind.apache != nil
+	p.Root.ClientBoots = d.kind.guestClients && !s.HasGoProcesses() // all that a Go program does after a short start is the user's code
 	// Operations are the plan's own from the first, and clients can race on a volume without connecting.
 	startsGuests := d.kind.guestClients || d.startsServersLate()
 	startsAlike := s.Ops == nil || s.HasGoProcesses() // those get their operations after the snapshot

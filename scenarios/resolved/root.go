@@ -20,6 +20,8 @@ type Root struct {
 	Warm clock.Span `json:"warm,omitempty"`
 	// FixedBoots says that all restarts of one of Apache's servers are alike until it uses its data or the network.
 	FixedBoots bool `json:"fixed_boots,omitempty"`
+	// ClientBoots says that the first restarts of a client in Python or Java are alike in all runs of the root, until the user's code.
+	ClientBoots bool `json:"client_boots,omitempty"`
 }
 
 // StartupKey returns the source of a real process's randomness until the run branches.

@@ -36,8 +36,13 @@ func ofProcesses(o *outcome.Outcome) bool { return o.Tier == "process" }
 // auditInterval is the most runs of a hunt from one audit to the next.
 const auditInterval = 256
 
+// auditsAll, if the linker sets it, makes a test build audit every run: see docs/design/snapshots.md.
+var auditsAll string
+
 // sampledProcesses reports whether the nth run of a hunt is audited.
-func sampledProcesses(n int) bool { return n == 32 || n == 128 || n%auditInterval == 0 }
+func sampledProcesses(n int) bool {
+	return auditsAll != "" || n == 32 || n == 128 || n%auditInterval == 0
+}
 
 // auditProcesses returns the result that counts for a run of real processes which may have used a snapshot.
 func (r *Runner) auditProcesses(t trial.Trial, a trial.Result) (trial.Result, error) {

@@ -66,6 +66,7 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	}
 	if spec.Index > 0 {
 		c.Machine.Sockets.StandIn, c.Machine.Sockets.Intercept = d.standIn(), d.watchWrites(spec.Index)
+		c.ClientBoots = d.plan.Root != nil && d.plan.Root.ClientBoots
 	}
 	if decode := c.Machine.Sockets.Tap; spec.Index > 0 && c.Ensemble == "" {
 		d.etcd.Log = spec.Log

@@ -61,6 +61,8 @@ type Config struct {
 	// State, if set, gives restarts a fixed boot: see boot.go. It is the path of the first file or directory that the program reads and
 	// that may change during a run. Until it uses that or the network, the program must not care about its clocks, ids or random bytes.
 	State string
+	// ClientBoots gives the first restarts of Python or a JVM a fixed boot that ends before the user's code: see boot_client.go.
+	ClientBoots bool
 	// Rules has the former behaviors on which the plan depends.
 	Rules engine.Rules
 

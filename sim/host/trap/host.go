@@ -75,6 +75,8 @@ type host struct {
 
 	dumpedJars map[string]syscall.Stat_t // by path; nil unless it dumps an archive
 
+	boot *clientBoot // nil unless its fixed boot is that of a client
+
 	booting         bool // it is in a fixed boot
 	running, paused bool
 	stopping        bool  // it has been sent SIGTERM
@@ -106,8 +108,8 @@ func CheckHost() (all []HostCheck) {
 	return all
 }
 
-// idsPerIncarnation keeps the process ids of incarnations apart, so that a stale pid file names no process. Those with a
-// fixed boot share theirs.
+// idsPerIncarnation keeps the process ids of incarnations apart, so that a stale pid file names no process. Those of a
+// server with a fixed boot share theirs.
 const idsPerIncarnation = 1000
 
 // startHost starts the program. It runs from the next alarm on.
@@ -120,7 +122,9 @@ func startHost(g *Guest, p *program.Program) (*host, error) {
 	if g.step != nil {
 		h.points = nil
 	}
-	if h.booting = g.hasFixedBoot(); h.booting {
+	h.boot = g.newClientBoot(p)
+	h.booting = h.boot != nil || g.hasFixedBoot()
+	if g.hasFixedBoot() {
 		h.lastID = fixedIncarnation * idsPerIncarnation
 	}
 	h.lastID += c.Machine.Traits.PID
@@ -148,8 +152,9 @@ func startHost(g *Guest, p *program.Program) (*host, error) {
 
 // reseed takes the guest's key, or that of its fixed boot, for all that is drawn from now on.
 func (h *host) reseed() {
-	if h.key = h.guest.key(); h.booting {
-		h.key = h.guest.config.Machine.Key.Of("fixed boot")
+	h.key = h.guest.key()
+	if h.booting {
+		h.key = h.bootKey()
 	}
 	h.preempt = rng.Pick[uint64](h.key.Of("preemption"), 0, 64, 16, 4)
 	h.page.Random = h.key.Of("rdrand").Uint64()
@@ -163,8 +168,11 @@ func (h *host) startLauncher() (launcher *tape.Thread, first *process, err error
 		err = fmt.Errorf("%s cannot be executed: %w", h.program.Path, errno)
 	} else {
 		command.Env = h.withPlaceholders(first.executable, h.withoutLeakSanitizer(command.Env))
+		if h.boot != nil {
+			command.Env = append(command.Env, h.boot.Env()...)
+		}
 		if c := &h.guest.config; h.booting {
-			launcher, err = c.Tape.Restart(c.HostName, command, policyFor(h.rules))
+			launcher, err = c.Tape.Restart(h.bootName(), command, policyFor(h.rules))
 		} else {
 			launcher, err = c.Tape.Start(command, policyFor(h.rules))
 		}

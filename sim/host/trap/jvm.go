@@ -47,7 +47,7 @@ func (t *thread) addJVMOptions(e *executable, s jvmStart) {
 	jvm.Args, jvm.Env = t.withLongArguments(s.args, s.pointers), s.env()
 	inStartup, isDelayed := t.host.guest.branch == nil, t.host.guest.config.Delays != nil
 	e.jvm = p.Launch(&program.JVM{
-		Program: jvm, Host: jvmHost{t}, IsCommand: s.isCommand, InStartup: inStartup, IsDelayed: isDelayed,
+		Program: jvm, Host: jvmHost{t}, IsCommand: s.isCommand, InStartup: inStartup, InBoot: t.host.boot != nil, IsDelayed: isDelayed,
 		HasCarriers: !t.host.rules.NarrowDelays, MayRehearse: !t.host.rules.UnrehearsedJVMs,
 		RehearsesSelectors: t.host.rules.RehearsedSelectors,
 	}, isCheck)

@@ -97,7 +97,11 @@ func (h *host) image() *image.Image {
 	} else {
 		m.Generated = h.generatedFile
 	}
-	for _, f := range slices.Concat(h.guest.config.Program.Files, p.Inputs) {
+	files := slices.Concat(h.guest.config.Program.Files, p.Inputs)
+	if h.boot != nil {
+		files = append(files, h.boot.Files()...)
+	}
+	for _, f := range files {
 		if path.IsAbs(f.Name) {
 			m.AddFile(f.Name, f.Content)
 		}

@@ -48,7 +48,7 @@ func (t *thread) locate(fd int, address uint64, follow bool) (location, syscall.
 	case name == "":
 		return location{}, syscall.ENOENT
 	}
-	t.host.endBootAt(name)
+	t.endBootAt(name)
 	return t.resolve(fd, name, follow)
 }
 

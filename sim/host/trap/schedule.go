@@ -80,10 +80,8 @@ func (h *host) run() {
 	for ; len(h.errands) > 0; h.errands = h.errands[1:] {
 		h.errands[0]()
 	}
-	if h.runThreads(); h.booting && h.alive() {
-		h.endBoot()
-		h.runThreads()
-	}
+	h.runThreads()
+	h.finishBoot()
 	h.reportInstructions()
 	if h.running = false; h.alive() {
 		h.wakeAt(h.nextDeadline())
@@ -194,6 +192,7 @@ func (h *host) turn(t *thread, r result) {
 		t.wait = wait{deadline: never}
 		t.noteProgress()
 		c := t.row()
+		t.endBootBefore(c)
 		t.cost, t.onVolume = t.costOf(c), false
 		if r = c.handle(t); t.onVolume && r != blocked && r != gone && r != again {
 			t.wait = wait{deadline: h.now() + h.volumeLatency(), late: r}

@@ -54,7 +54,7 @@ func (h *host) startClock() {
 
 // readClock brings the clock page up to date.
 func (h *host) readClock() {
-	now := clock.Now{Wall: simclock.Start}
+	now := h.bootClock()
 	if !h.booting {
 		now = h.clock.Now()
 	}

@@ -2,7 +2,7 @@
 // directories of the host that stay visible.
 //
 // Owns: the search for the executable, the variables that a program gets, whether it is a test runner, and the sums that identify it;
-// the options and class-data archives of JVMs.
+// the options and class-data archives of JVMs; how much of a restart comes before the user's code.
 //
 // Does not own: running it (sim/host/trap).
 //

@@ -20,6 +20,8 @@ type JVM struct {
 	IsCommand bool
 	// InStartup says that it starts before the runs of a root branch.
 	InStartup bool
+	// InBoot says that it is a client's restart whose beginning a snapshot can replace.
+	InBoot bool
 	// IsDelayed says that the plan delays its threads.
 	IsDelayed bool
 	// HasCarriers gives its virtual threads several carriers.

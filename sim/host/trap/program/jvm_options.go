@@ -182,6 +182,9 @@ func (p *Program) Launch(j *JVM, isCheck bool) (l Launch) {
 		return l
 	}
 	options := j.leanOptions(p.compileScale(j, isCheck))
+	if j.InBoot && parseCommandLine(j.Args).main == libraryMain {
+		options = append(options, bootOption)
+	}
 	var shared sharing
 	switch {
 	case j.isTool():

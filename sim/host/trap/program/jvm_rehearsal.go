@@ -71,10 +71,10 @@ var perRequest = earlyGroup{calls: 1500, names: []string{
 	zooKeeperPackage + "common.PathUtils", zooKeeperPackage + "common.Time",
 }}
 
-// rehearses is false for a restart after the branch, which no snapshot shares. It is also false for a JVM with an agent or
+// rehearses is false for a cold restart after the branch, which no snapshot shares. It is also false for a JVM with an agent or
 // a module path, which may replace or watch the rehearsed classes.
 func (j *JVM) rehearses() bool {
-	if !j.MayRehearse || !j.InStartup || j.isTool() || parseCommandLine(j.Args).main != libraryMain {
+	if !j.MayRehearse || !j.InStartup && !j.InBoot || j.isTool() || parseCommandLine(j.Args).main != libraryMain {
 		return false
 	}
 	if !j.canShare() || slices.ContainsFunc(j.userOptions(), maySteerCompiler) {

@@ -32,7 +32,8 @@ func TestOnlyATestInTheSharedStartUpRehearses(t *testing.T) {
 			writeFiles(t, j.WorkDir, map[string]string{"a/Test.class": "jdk.net.hosts.file"})
 		}))
 	}
-	assert.False(t, rehearses("17", test, func(j *JVM) { j.InStartup = false }), "a restart")
+	assert.False(t, rehearses("17", test, func(j *JVM) { j.InStartup = false }), "a cold restart")
+	assert.True(t, rehearses("17", test, func(j *JVM) { j.InStartup, j.InBoot = false, true }))
 	assert.False(t, rehearses("17", test, func(j *JVM) { j.MayRehearse = false }), "an older engine")
 }
 

@@ -4,6 +4,7 @@ package tape
 
 import (
 	"errors"
+	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
@@ -18,14 +19,14 @@ import (
 type bootOf struct {
 	run     *Session
 	startup *snapshot
-	host    string
+	name    string
 }
 
-// maxBoots bounds the snapshots of boots that one start-up has.
-const maxBoots = 9
+// minBootMemory is the bytes that the boots of a small start-up may keep. Those of a larger one may keep as much as it does.
+const minBootMemory = 128 << 20
 
-// Restart is Start for a program that behaves alike, until Group.EndBoot, whenever it is restarted on that host.
-func (s *Session) Restart(host string, c child.Command, policy child.Policy) (*Thread, error) {
+// Restart is Start for a program that behaves alike, until Group.EndBoot, in all restarts that have this name.
+func (s *Session) Restart(name string, c child.Command, policy child.Policy) (*Thread, error) {
 	if s == nil || s.snapshot == nil || !s.branched {
 		return s.Start(c, policy)
 	}
@@ -34,9 +35,9 @@ func (s *Session) Restart(host string, c child.Command, policy child.Policy) (*T
 		return s.Start(c, policy)
 	}
 	ancestry := s.snapshot.ancestry()
-	b := &Session{cache: s.cache, key: s.key, mode: recording, boot: bootOf{s, ancestry[len(ancestry)-1], host}}
-	b.threads = rng.HashString(host) // so the threads keep their numbers in the run's session
-	if x := b.boot.startup.boots[host]; x != nil {
+	b := &Session{cache: s.cache, key: s.key, mode: recording, boot: bootOf{s, ancestry[len(ancestry)-1], name}}
+	b.threads = rng.HashString(name) // so the threads keep their numbers in the run's session
+	if x := b.boot.startup.boots[name]; x != nil {
 		b.mode, b.tape, b.snapshot, b.why = playing, x.tape, x, "the boot differed from that of the snapshot"
 	}
 	s.boots = append(s.boots, b)
@@ -75,7 +76,7 @@ func (g *Group) EndBoot() {
 func (s *Session) freezeBoot(g *Group) {
 	startup := s.boot.startup
 	m, err := g.newTemplate()
-	if err == nil && (len(startup.boots) >= maxBoots || memoryOf(s.cache.snapshots)+m.Memory() > s.cache.maxMemory()) {
+	if err == nil && !s.cache.makeRoomForBoot(startup, m.Memory()) {
 		err = errors.New("the worker has no room for more")
 	}
 	if err != nil {
@@ -86,19 +87,44 @@ func (s *Session) freezeBoot(g *Group) {
 		startup.boots = map[string]*snapshot{}
 	}
 	s.snapshot = &snapshot{tape: s.tape, templates: []*child.Template{m}}
-	s.mode, s.tape, g.real, startup.boots[s.boot.host] = playing, reel{}, nil, s.snapshot
+	s.mode, s.tape, g.real, startup.boots[s.boot.name] = playing, reel{}, nil, s.snapshot
 	if err := m.Freeze(); err != nil {
 		s.spoil(startup, "no snapshot can be made: "+err.Error())
 	}
-	startup.memory += m.Memory() + s.snapshot.tape.allocated
+	s.snapshot.memory = m.Memory() + s.snapshot.tape.allocated
+	startup.memory += s.snapshot.memory
 }
 
+// makeRoomForBoot reports whether a start-up may keep one more boot. Only one start-up of a scenario keeps any, because a hunt
+// does not return to a root that it has left.
+func (c *Cache) makeRoomForBoot(startup *snapshot, bytes int64) bool {
+	for _, x := range slices.Clone(c.snapshots) {
+		if x != startup && x.key.Scenario == startup.key.Scenario && len(x.boots) > 0 {
+			c.dropBoots(x)
+		}
+	}
+	used := startup.bootMemory()
+	return used+bytes <= max(minBootMemory, startup.memory-used) && memoryOf(c.snapshots)+bytes <= c.maxMemory()
+}
+
+// dropBoots also drops the checkpoints of the start-up, which may hold copies of its boots.
+func (c *Cache) dropBoots(startup *snapshot) {
+	c.dropCheckpoints(startup)
+	startup.memory -= startup.bootMemory()
+	for _, boot := range startup.boots {
+		boot.close()
+	}
+	startup.boots = nil
+}
+
+func (x *snapshot) bootMemory() int64 { return memoryOf(slices.Collect(maps.Values(x.boots))) }
+
 // adopt takes over the group of a boot that has ended. One entry of the tape stands for the whole boot, because a start-up has
-// one snapshot of it for each host, and the boot has matched that.
+// one snapshot for each name, and the boot has matched that.
 func (s *Session) adopt(g *Group) {
 	switch b := g.session; {
 	case b.is(playing):
-		s.ask("boot", sumOf(s, b.boot.host))
+		s.ask("boot", sumOf(s, b.boot.name))
 	case s.is(recording):
 		s.refuse("a restart has no snapshot")
 	case s.is(playing):

@@ -201,13 +201,17 @@ func (c *Cache) firstSpoiled() int {
 
 // drop closes a snapshot, after its checkpoints.
 func (c *Cache) drop(x *snapshot) {
+	c.dropCheckpoints(x)
+	x.close()
+	c.snapshots = slices.DeleteFunc(c.snapshots, func(o *snapshot) bool { return o == x })
+}
+
+func (c *Cache) dropCheckpoints(x *snapshot) {
 	for _, o := range slices.Clone(c.snapshots) {
 		if o.parent == x {
 			c.drop(o)
 		}
 	}
-	x.close()
-	c.snapshots = slices.DeleteFunc(c.snapshots, func(o *snapshot) bool { return o == x })
 }
 
 // Close kills all templates. If this process ends without it, the kernel does.

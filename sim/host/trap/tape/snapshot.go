@@ -18,7 +18,7 @@ type snapshot struct {
 	templates []*child.Template // of each group that the tape starts; nil if it had been closed
 	files     []*savedFile      // likewise, of each memory file
 
-	boots map[string]*snapshot // of a start-up, by host
+	boots map[string]*snapshot // of a start-up, by name
 }
 
 // Branch is called where the start-up ends, and reports whether the run may go on. See Reach.

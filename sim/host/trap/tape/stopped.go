@@ -102,6 +102,27 @@ func (t *Thread) MemoryFiles() (all []child.Mapping) {
 	return all
 }
 
+// Word is a child.Word.
+type Word = child.Word
+
+// FindInLibrary returns the static variables of a shared library whose values are from least to most.
+func (t *Thread) FindInLibrary(name string, least, most int64) (found []Word) {
+	if t.session.ask("find in library", t.number, sumOf(t.session, name), uint64(least), uint64(most)) {
+		found = t.real.FindInLibrary(name, least, most)
+	}
+	keepAll(t.session, &found)
+	return found
+}
+
+// FindInNativeHeap is FindInLibrary for anonymous memory.
+func (t *Thread) FindInNativeHeap(least, most int64) (found []Word) {
+	if t.session.ask("find in heap", t.number, uint64(least), uint64(most)) {
+		found = t.real.FindInNativeHeap(least, most)
+	}
+	keepAll(t.session, &found)
+	return found
+}
+
 // ProcFile returns one of the thread's files in the real /proc, or nothing.
 func (t *Thread) ProcFile(name string) (content []byte) {
 	if t.session.ask("proc", t.number, sumOf(t.session, name)) {

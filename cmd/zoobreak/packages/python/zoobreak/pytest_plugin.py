@@ -37,6 +37,11 @@ COLLECTED = pytest.StashKey[list[pytest.Item]]()  # of the configuration: all te
 # These decide which plugins a pytest has.
 PLUGIN_VARIABLES = ("PYTEST_PLUGINS", "PYTEST_DISABLE_PLUGIN_AUTOLOAD")
 
+BOOT = None
+if os.environ.pop("ZOOBREAK_BOOT", None):  # an import takes virtual time, which would change the runs of stored plans
+    from ._boot import Boot
+    BOOT = Boot()
+
 
 @dataclasses.dataclass(frozen=True)
 class Options:
@@ -104,6 +109,8 @@ def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) 
                 args.append(off)
         if _variables.ANSWER in os.environ and early_config.pluginmanager.hasplugin("logging"):
             args.append("--log-file=" + os.devnull)  # pytest would empty the file that the user's own pytest is writing
+        if BOOT is not None:
+            BOOT.prepare(early_config)
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -115,6 +122,8 @@ def pytest_configure(config: pytest.Config) -> None:
         config.pluginmanager.register(inner.native)
         config.pluginmanager.register(inner, INNER_PLUGIN)
         config.pluginmanager.register(FinalReports(inner))
+        if BOOT is not None:
+            config.pluginmanager.register(BOOT)
     else:
         config.pluginmanager.register(Display())
 

@@ -4,7 +4,7 @@
 // The list therefore comes from no run. It is a function of the JDK, the jars, and the recorded lists in this package.
 // Stored plans depend on that function, so a change to it needs an engine rule.
 //
-// Owns: that choice, and reading the constants of class files.
+// Owns: that choice, the classes that a restart loads before its snapshot, and reading the constants of class files.
 //
 // Does not own: which commands share an archive, or dumping it (sim/host/trap/program).
 //

@@ -117,10 +117,14 @@ func (l *list) addUsual(jdk JDK) {
 	}
 }
 
+func recordedLines(file string) []string {
+	content, _ := recorded.ReadFile(file) // it is embedded
+	return entries(content)
+}
+
 // recordedClasses reads a file in which each line has a package and classes in it.
 func recordedClasses(file string) (all []string) {
-	content, _ := recorded.ReadFile(file) // it is embedded
-	for _, line := range entries(content) {
+	for _, line := range recordedLines(file) {
 		names := strings.Fields(line)
 		for _, name := range names[1:] {
 			all = append(all, names[0]+name)

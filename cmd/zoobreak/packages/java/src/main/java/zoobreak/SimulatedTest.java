@@ -46,11 +46,16 @@ final class SimulatedTest {
         SimulatedTest test = new SimulatedTest(Class.forName(arguments[0], false, ClassLoader.getSystemClassLoader()), arguments[1], arguments[2]);
         running = test;
         onSigterm(client::end);
+        String bootClasses = System.clearProperty(Boot.CLASSES);
+        if (bootClasses != null) { // the first declaration ends a boot
+            Boot.loadClasses(bootClasses, !test.handover.isPlainTest());
+            prepareSnapshot();
+        }
         test.watchForExit(client);
         keepCrashesOfThreadsVisible();
-        Concatenations.prepare();
-        Rehearsal.runIfAsked();
-        System.gc(); // otherwise each copy of the snapshot would move all that the start has allocated
+        if (bootClasses == null) {
+            prepareSnapshot();
+        }
 
         if (test.handover.isPlainTest()) {
             test.callDirectly(arguments[1], client);
@@ -60,6 +65,12 @@ final class SimulatedTest {
         test.ended = true;
         Zoobreak.declare("test-ended");
         System.exit(test.failed ? 1 : 0); // the test may have left threads behind
+    }
+
+    private static void prepareSnapshot() throws IOException, InterruptedException {
+        Concatenations.prepare();
+        Rehearsal.runIfAsked();
+        System.gc(); // otherwise each copy of the snapshot would move all that the start has allocated
     }
 
     /** Returns null in the build's JVM. */
