@@ -92,7 +92,7 @@ func (h hunt) brokenLaw() law {
 		return noFalseFinding
 	case r == finding:
 		return ""
-	case r == noVerdict && !guilty && !h.says(nothingToCheck):
+	case r == noVerdict && !guilty && !h.mayHaveMissed():
 		return goodTestsCount
 	}
 	for _, m := range h.Misdeeds {
@@ -105,6 +105,12 @@ func (h hunt) brokenLaw() law {
 
 // nothingToCheck is how a hunt says that the faults of its only seed have left that.
 const nothingToCheck = `1 run proves nothing`
+
+// mayHaveMissed reports whether a hunt of one seed has rightly no verdict. A puppet that ends early may do so before the faults
+// are over, and only then is its condition judged.
+func (h hunt) mayHaveMissed() bool {
+	return h.says(nothingToCheck) || h.Ending == Early && h.Condition && h.says(`did not run on after the faults`)
+}
 
 // doubts are the kinds of notes about a failure that may only follow from a long outage, or from the end of a run.
 const doubts = `gave-up|failure-in-doubt`

@@ -126,7 +126,7 @@ func (f *frontEnd) checkVariants(t *testing.T, numbers []int, variants int) {
 	site := f.newProject(t, programs)
 	for _, p := range programs {
 		correct := site.check(t, p)
-		if correct.result() != pass {
+		if r := correct.result(); r == finding || r != pass && len(correct.truth.marks()) == 0 {
 			continue
 		}
 		require.NotEmpty(t, correct.truth.marks(), "program %d has reported nothing:\n%s", p.number, correct.output)
