@@ -15,7 +15,7 @@ import (
 // this is a mistake.
 func (e *evaluation) describePaths(tally *recorded.Property, log *history.Log) {
 	tally.Paths = e.namedPaths(log)
-	if tally.Empty == 0 {
+	if tally.Empty == 0 || tally.Paths == nil {
 		return
 	}
 	entries := e.tree.state.entries

@@ -51,13 +51,14 @@ func Lines(seen recorded.WriteSites, verbose bool) []string {
 	return append([]string{text}, list...)
 }
 
-// NoTarget returns the warning for a run that had no reply to lose.
+// NoTarget returns the warning for a run that had no reply to lose. A suite has such tests, so that is only a note, unless
+// the mode cannot work.
 func NoTarget(seen recorded.WriteSites) history.Warning {
 	if r := seen.Unread; r.Name != "" && len(seen.Sites) == 0 {
 		return warnings.ModeLost("lost-replies", r.Name, "no reply was lost, because "+r.Reason,
 			"run the test on a HotSpot JVM, or on a standard build of CPython that this release of zoobreak can read")
 	}
-	w := history.Warning{Kind: warnings.FaultUntested, Subject: string(fault.LostReply), Message: "no reply was lost, because "}
+	w := history.Warning{Kind: warnings.PartlyTested, Subject: string(fault.LostReply), Message: "no reply was lost, because "}
 	switch {
 	case len(seen.Sites) > 0:
 		w.Message += "a write of the test itself was always under way on the same connection"

@@ -256,7 +256,7 @@ def hunt_item(item: pytest.Item, options: Options, handover: _existing.Handover,
         *["--verbose"] * (config.getoption("verbose", 0) > 0),
         *repeated("--checker", checker_of(item, options)),
         *options.hunt_flags(),
-        *repeated("--warn=property-untested", left_out(item)),
+        *repeated("--warn=partly-tested", left_out(item)),
         *repeated("--warn", warnings),
     ]
     if options.scenario is None:
