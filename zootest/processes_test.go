@@ -284,7 +284,7 @@ func TestAHuntWithoutAVerdictContinuesAsProcesses(t *testing.T) {
 	const continues = `package github.com/zoobreak/zoobreak/zootest has a goroutine .* continues with each client in a process`
 	output := withoutFaults(t, t.TempDir(), "CorrectOnWheel", false)
 	require.Regexp(t, continues+`(?s:.*)1 seed passed(?s:.*)add the option zootest.Setting\("processes", "true"\)`, output)
-	withoutFaults(t, t.TempDir(), "CorrectOnWheel", true, "-zoobreak.processes")
+	withoutFaults(t, t.TempDir(), "CorrectOnWheel", true, "-zoobreak.processes", "-zoobreak.accept=variable-not-shared")
 	require.NotRegexp(t, continues, withoutFaults(t, t.TempDir(), "CorrectOnWheel", false, "-zoobreak.processes=false"))
 
 	dir := t.TempDir()
