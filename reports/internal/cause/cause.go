@@ -110,8 +110,9 @@ type chooser struct {
 
 	goroutines goroutines
 	leads      []Lead
-	sent       map[int][]*history.Op  // see requestsOf
-	lastSent   map[sender]*history.Op // the results of lastOfThread
+	sent       map[int][]*history.Op        // see requestsOf
+	lastSent   map[sender]*history.Op       // the results of lastOfThread
+	alike      map[requestKey][]*history.Op // those of sent; nil until isTakenOver needs it
 }
 
 // Choose returns the steps that lead to a violation. They may include its evidence.

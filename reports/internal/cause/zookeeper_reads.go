@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
@@ -101,11 +102,28 @@ func (c *chooser) signOfRead(op *history.Op, watch *held.Watch, missed *history.
 
 // isTakenOver reports whether another process has made the same request after a position.
 func (c *chooser) isTakenOver(request *history.Op, after uint64) bool {
-	repeats := func(op *history.Op) bool {
-		isLater := op.Client != request.Client && op.Return > after && op.Watches == request.Watches
-		return isLater && slices.Equal(c.pathsOf(op), c.pathsOf(request)) && c.placeOf(op) == c.placeOf(request)
+	if c.alike == nil {
+		c.alike = map[requestKey][]*history.Op{}
+		for _, p := range slices.Sorted(maps.Keys(c.sent)) {
+			for _, op := range c.sent[p] {
+				key := c.keyOfRequest(op)
+				c.alike[key] = append(c.alike[key], op)
+			}
+		}
 	}
-	return slices.ContainsFunc(slices.Sorted(maps.Keys(c.sent)), func(p int) bool { return slices.ContainsFunc(c.sent[p], repeats) })
+	isLater := func(op *history.Op) bool { return op.Client != request.Client && op.Return > after }
+	return slices.ContainsFunc(c.alike[c.keyOfRequest(request)], isLater)
+}
+
+// requestKey is equal for the requests by which processes do the same task.
+type requestKey struct {
+	place   readPlace
+	watches bool
+	parts   string // the paths of a multi
+}
+
+func (c *chooser) keyOfRequest(op *history.Op) requestKey {
+	return requestKey{c.placeOf(op), op.Watches, strings.Join(c.pathsOf(op), "\x00")}
 }
 
 // isPivot reports whether a change is of the node with which a condition stopped holding, or that changed last.
