@@ -36,10 +36,6 @@ func (f *Found) findCallSites(r *lab.Runner) {
 	f.noteSites()
 }
 
-func hasReadableProcesses(o *outcome.Outcome) bool {
-	return o != nil && o.History != nil && o.History.Annotations != nil && o.History.Annotations.Readable
-}
-
 func isSameRun(a, b *outcome.Outcome) bool { return a.Digest == b.Digest && lab.Agree(a, b) }
 
 func (f *Found) findSitesOfGo(r *lab.Runner, t trial.Trial) {
@@ -70,6 +66,24 @@ func (f *Found) findSitesOfProcesses(r *lab.Runner, t trial.Trial) {
 		return
 	}
 	f.Outcome, f.Finding = out, finding
+}
+
+// TakeLines gives the replay of a finding's directory the call sites that it has saved, which spares a second replay. It does
+// nothing unless the same build has made the same run of the same files.
+func (f *Found) TakeLines(dir string, record *Saved) {
+	if !lab.IsReadable(f.Outcome) || record.Inputs == nil || record.Digest != f.Outcome.Digest || record.Zoobreak != version() {
+		return
+	}
+	saved, err := LoadOutcome(dir)
+	if err != nil || !lab.IsReadable(saved) || !saved.History.Annotations.HasSites || !isSameRun(saved, f.Outcome) {
+		return
+	}
+	if changed := record.Inputs.Compare(f.Outcome.History.Inputs).Changed; len(changed) > 0 { // a new comment moves lines, and no event
+		return
+	}
+	out, log := *f.Outcome, *f.Outcome.History
+	log.Annotations, out.History = saved.History.Annotations, &log
+	f.Outcome = &out
 }
 
 // maxTaskErrors is how many different exceptions of tasks a report has.

@@ -66,7 +66,7 @@ func (t Triager) endReplays(f *Found, made int) {
 // replayFirst reads the stacks of real processes too, which saves a replay. That counts only if it repeats the earlier run of its
 // plan, in which nothing was read. Otherwise an ordinary one follows.
 func (t Triager) replayFirst(replay trial.Trial, earlier *outcome.Outcome) (*outcome.Outcome, error) {
-	if earlier != nil && hasReadableProcesses(t.seen) {
+	if earlier != nil && lab.IsReadable(t.seen) {
 		reading := replay
 		reading.Keep |= trial.ProcessSites
 		if out, err := t.runner.Outcome(reading); err == nil && isSameRun(out, earlier) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/hunt/internal/effort"
+	"github.com/zoobreak/zoobreak/hunt/internal/lab"
 )
 
 // Only a replay names the lines of a finding, and a hunt can be ended at any moment. So a finding gets such a replay before any
@@ -18,7 +19,7 @@ const stoppedNote = "Shrinking was stopped early; zoobreak shrink continues it."
 
 // locateIfDue is called before each candidate, which it expects to cost as much as the hunt's run.
 func (s *shrinking) locateIfDue() {
-	hasLines := s.found.of.InProcess || hasReadableProcesses(s.seen)
+	hasLines := s.found.of.InProcess || lab.IsReadable(s.seen)
 	if s.located == nil || s.first == nil || !hasLines || s.work+effort.Of(s.first) <= workBeforeLines {
 		return
 	}

@@ -236,6 +236,7 @@ func (s saved) show(c *cobra.Command, path string, o *outcome.Outcome, out strin
 	case !shown:
 		return nil
 	case s.record != nil:
+		found.TakeLines(filepath.Dir(hunt.PlanPath(path)), s.record)
 		found.FindCause(s.pool)
 		fmt.Fprint(w, "\nreproduced:")
 	case found.Finding.Defect != "": // the name may need call sites

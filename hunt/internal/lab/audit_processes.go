@@ -66,6 +66,9 @@ func auditSaved(r *Runner, m made) (trial.Result, error) {
 	if isCovered && (x.Outcome.Verdict == outcome.Pass || x.Outcome.Verdict == outcome.Vacuous) {
 		return x, nil
 	}
+	if read, isSame := r.auditReading(m.Trial, x.Outcome); isSame {
+		return read, nil
+	}
 	return r.Audit(m.Trial, x.Outcome)
 }
 
