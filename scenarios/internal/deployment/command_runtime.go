@@ -112,6 +112,7 @@ func (d *Deployment) config(spec guest.Spec, role resolved.Role, p *program.Prog
 		Volumes:    d.volumesOf(role.Name),
 		Jobs:       d.scenario.System.HasJobs(),
 		Launcher:   d.options.Launcher,
+		Forecasts:  d.options.Forecasts,
 		Secret:     secret,
 		Mask:       d.liveMask,
 		Sites:      d.sites,

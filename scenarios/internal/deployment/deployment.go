@@ -58,6 +58,7 @@ type Options struct {
 	Writes     bool                     // watch the writes of an existing test, with their call sites
 	Print      func(history.OutputLine) // gets the output as it comes
 	Tape       *tape.Session            // nil without snapshots
+	Forecasts  *trap.Forecasts          // nil: all calls trap
 	Archives   Archives
 	Launcher   trap.Launcher // nil unless the clients are plain processes
 	// Attach, if set, is called for each server before its guest is made.

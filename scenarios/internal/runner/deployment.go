@@ -16,7 +16,7 @@ func (w *world) deploy() {
 	o := deployment.Options{
 		History: w.options.History, RealInputs: w.options.Look != nil, Print: w.options.Debugging.Print,
 		Sites: w.options.Debugging.Sites, Tape: w.tape, Archives: w.options.Archives, FailedAlone: w.options.failedAlone,
-		Launcher: w.options.RealTime, Writes: w.options.watchesWrites(w.plan),
+		Launcher: w.options.RealTime, Writes: w.options.watchesWrites(w.plan), Forecasts: w.options.forecasts,
 	}
 	if observer, ok := w.service.Hooks.(serverObserver); ok {
 		o.Attach = observer.Attach

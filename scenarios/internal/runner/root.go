@@ -15,10 +15,16 @@ import (
 	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
 
-// sessions yields the ways to start a run. One that is watched or stopped early gets no snapshot, because it may have to be repeated.
-func (o Options) sessions(s *resolved.Scenario, p *resolved.Plan) iter.Seq[*tape.Session] {
+// usesCaches reports whether a run may use snapshots and forecasts. One that is watched or stopped early may not, because it
+// might have to be repeated.
+func (o Options) usesCaches(p *resolved.Plan) bool {
 	watched := o.Look != nil || o.Debugging.Print != nil || o.Debugging.Sites || o.watchesWrites(p)
-	if o.Snapshots == nil || p.Root == nil || o.Until > 0 || o.Debugging.StopAt > 0 || watched {
+	return o.Snapshots != nil && o.Until == 0 && o.Debugging.StopAt == 0 && !watched
+}
+
+// sessions yields the ways to start a run.
+func (o Options) sessions(s *resolved.Scenario, p *resolved.Plan) iter.Seq[*tape.Session] {
+	if p.Root == nil || !o.usesCaches(p) {
 		return slices.Values([]*tape.Session{nil})
 	}
 	key := tape.Key{Scenario: s.Name, Root: p.Root.Noise}

@@ -43,6 +43,7 @@ type Options struct {
 	Decided  func(*history.Log) bool
 
 	tape        *tape.Session
+	forecasts   *trap.Forecasts     // nil with in-process guests, whose runs cannot be repeated in one process
 	failedAlone *history.SetupError // see deployment.Options
 }
 
@@ -54,13 +55,30 @@ func Run(s *resolved.Scenario, p *resolved.Plan, o Options) (out *outcome.Outcom
 	if s.Kinds.HasInProcess() {
 		return runInBubble(s, p, o)
 	}
+	if o.usesCaches(p) {
+		o.forecasts = new(trap.Forecasts)
+	}
+	return runSessions(s, p, o)
+}
+
+// runSessions starts a run in one way after the other, until one has an outcome. After a wrong forecast it begins again
+// without forecasts, which is not held against the snapshot.
+func runSessions(s *resolved.Scenario, p *resolved.Plan, o Options) (out *outcome.Outcome, clean bool) {
+	hasForecasts := o.forecasts != nil && !o.forecasts.Wrong
 	for o.tape = range o.sessions(s, p) {
 		w, err := runWorld(s, p, o)
-		if out, clean = w.conclude(err); out != nil {
+		if hasForecasts && o.forecasts.Wrong {
+			w.discard()
 			break
 		}
+		if out, clean = w.conclude(err); out != nil {
+			return out, clean
+		}
 	}
-	return out, clean
+	if hasForecasts && o.forecasts.Wrong {
+		return runSessions(s, p, o)
+	}
+	return nil, clean
 }
 
 // reportedLines is how many lines of each guest are kept of a run whose history is asked for.

@@ -117,6 +117,12 @@ func policyFor(rules *engine.Rules) child.Policy {
 	return p
 }
 
+func (h *host) policy() child.Policy {
+	p := policyFor(h.rules)
+	p.Forecasts = h.guest.config.Forecasts != nil
+	return p
+}
+
 // row returns the row of the call in which the thread has stopped. A number without one is refused.
 func (t *thread) row() *call {
 	if table := t.host.table; 0 <= t.Number && int(t.Number) < len(table) && table[t.Number].handle != nil {

@@ -58,6 +58,8 @@ type Config struct {
 	Companion Companion
 	// Tape is shared by the guests of a run that makes or uses a snapshot; nil: it does neither.
 	Tape *tape.Session
+	// Forecasts is shared by the guests of a run; nil: all calls trap.
+	Forecasts *Forecasts
 	// State, if set, gives restarts a fixed boot: see boot.go. It is the path of the first file or directory that the program reads and
 	// that may change during a run. Until it uses that or the network, the program must not care about its clocks, ids or random bytes.
 	State string

@@ -161,7 +161,14 @@ func on[F file](otherwise syscall.Errno, handle func(t *thread, d *description, 
 	}
 }
 
-func (t *thread) close() result { return t.process.close(t.int(0)) }
+func (t *thread) close() result {
+	if d, open := t.process.descriptors[t.int(0)]; open {
+		if _, isEpoll := d.file.(*epoll); isEpoll {
+			t.learn(closingEpoll, arg0, [3]uint64{})
+		}
+	}
+	return t.process.close(t.int(0))
+}
 
 func (t *thread) closeRange() result {
 	const onlyOnExec = 4

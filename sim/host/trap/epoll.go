@@ -51,6 +51,7 @@ func (e *epoll) ready() (events uint32, edge uint64) {
 func (t *thread) epollCreate() result { return t.process.open(&epoll{}, syscall.O_RDWR) }
 
 func (t *thread) epollCreate1() result {
+	t.learn(creatingEpoll, arg0, [3]uint64{})
 	return t.process.open(&epoll{}, syscall.O_RDWR|t.int(0)&syscall.O_CLOEXEC)
 }
 
@@ -77,9 +78,14 @@ func (t *thread) epollCtl(_ *description, e *epoll) result {
 	case at >= 0:
 		e.interests = slices.Delete(e.interests, at, at+1)
 	}
+	var event syscall.EpollEvent
 	if op != syscall.EPOLL_CTL_DEL {
-		e.interests = append(e.interests, &interest{description: target.description, fd: fd, event: load[syscall.EpollEvent](t, t.Args[3])})
+		event = load[syscall.EpollEvent](t, t.Args[3])
+		e.interests = append(e.interests, &interest{description: target.description, fd: fd, event: event})
 		t.host.changed()
+	}
+	if event.Events&(epollEdge|epollOneShot) == 0 {
+		t.learnInput(changingEpoll, arg0|arg1|arg2, child.Bytes([]syscall.EpollEvent{event}))
 	}
 	return 0
 }
@@ -96,10 +102,12 @@ func pollable(f file) bool {
 }
 
 func (t *thread) epollWait(_ *description, e *epoll) result {
+	t.learnEpollWait(0)
 	return t.epollUntil(e, t.afterMillis(t.int(3)), 0)
 }
 
 func (t *thread) epollPwait(_ *description, e *epoll) result {
+	t.learnEpollWait(arg4)
 	return t.epollUntil(e, t.afterMillis(t.int(3)), t.Args[4])
 }
 

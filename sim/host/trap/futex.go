@@ -56,8 +56,11 @@ func (t *thread) futexOperation() result {
 		return t.futexWait(on, t.until(t.Args[3], clock))
 	case futexWakeBits:
 		on.bits = uint32(t.Args[5])
-		fallthrough
+		return t.process.wake(on, t.int(2))
 	case futexWakeOp:
+		if !on.shared && t.Args[2] == 1 {
+			t.learn(waking, arg1|arg2, [3]uint64{})
+		}
 		return t.process.wake(on, t.int(2))
 	case futexRequeue, futexCmpRequeue:
 		if op == futexCmpRequeue && load[int32](t, on.address) != int32(t.Args[5]) {

@@ -157,6 +157,7 @@ func (h *host) reseed() {
 		h.key = h.bootKey()
 	}
 	h.preempt = rng.Pick[uint64](h.key.Of("preemption"), 0, 64, 16, 4)
+	h.calmUntil = 0
 	h.page.Random = h.key.Of("rdrand").Uint64()
 }
 
@@ -172,9 +173,9 @@ func (h *host) startLauncher() (launcher *tape.Thread, first *process, err error
 			command.Env = append(command.Env, h.boot.Env()...)
 		}
 		if c := &h.guest.config; h.booting {
-			launcher, err = c.Tape.Restart(h.bootName(), command, policyFor(h.rules))
+			launcher, err = c.Tape.Restart(h.bootName(), command, h.policy())
 		} else {
-			launcher, err = c.Tape.Start(command, policyFor(h.rules))
+			launcher, err = c.Tape.Start(command, h.policy())
 		}
 	}
 	if err != nil {
@@ -240,6 +241,9 @@ func (h *host) abandon(t *thread, err error) {
 		t.abortSpinning(err)
 	case errors.Is(err, child.ErrBlocked):
 		h.guest.abort("is blocked in the real kernel, in "+t.describe(), "check that the real files that it uses can be read")
+	case errors.Is(err, child.ErrWrongForecast):
+		h.guest.config.Forecasts.Wrong = true
+		h.guest.abort("cannot run: "+err.Error(), "repeat the run without forecasts")
 	default:
 		h.guest.abort("cannot run: "+err.Error(), "check that the command runs on this machine")
 	}

@@ -50,6 +50,7 @@ func (t *thread) destination(at uint64, size int) (socket.Addr, syscall.Errno) {
 }
 
 func (t *thread) sendto(d *description, s *socketFile) result {
+	t.learnMessage(writing)
 	to, errno := t.destination(t.Args[4], t.int(5))
 	if errno != 0 {
 		return fail(errno)
@@ -158,6 +159,7 @@ func (t *thread) transmit(d *description, s *socketFile, o *outgoing, flags int)
 }
 
 func (t *thread) recvfrom(d *description, s *socketFile) result {
+	t.learnMessage(reading)
 	return t.receive(d, s, message{data: t.buffer(), name: t.Args[4], nameSize: t.Args[5]}, t.int(3))
 }
 

@@ -37,6 +37,10 @@ func (p *process) events(fd int) uint32 {
 	if !open {
 		return pollInvalid
 	}
+	return d.events()
+}
+
+func (d *description) events() uint32 {
 	events, _ := d.ready()
 	return events | bitIf(events&pollIn != 0, pollInNorm) | bitIf(events&pollOut != 0, pollOutNorm)
 }
@@ -81,15 +85,20 @@ func (t *thread) resetPlaceholders() {
 func (t *thread) poll() result  { return t.pollUntil(t.afterMillis(t.int(2)), 0) }
 func (t *thread) ppoll() result { return t.pollUntil(t.after(t.Args[2], nanos), t.Args[3]) }
 
+// pollRequest is struct pollfd.
+type pollRequest struct {
+	fd              int32
+	events, revents uint16
+}
+
 func (t *thread) pollUntil(deadline int64, mask uint64) result {
-	type request struct {
-		fd              int32
-		events, revents uint16
-	}
 	if t.Args[1] > procfs.MaxOpenFiles {
 		return fail(syscall.EINVAL)
 	}
-	requests := loadAll[request](t, t.Args[0], t.int(1))
+	requests := loadAll[pollRequest](t, t.Args[0], t.int(1))
+	if t.Number != syscall.SYS_PPOLL {
+		t.learnInput(polling, arg1|t.ifZero(2), child.Bytes(requests))
+	}
 	scan := func() (found int) {
 		for i := range requests {
 			q := &requests[i]
@@ -131,6 +140,7 @@ func (t *thread) selectWith(unit int64, mask uint64) result {
 			found[i] = make([]byte, len(asked[i]))
 		}
 	}
+	t.learnSelect(n, asked)
 	return t.awaitEvents(deadline, mask, func() int { return t.process.scanSets(n, asked, found) }, func() {
 		for i := range found {
 			t.put(t.Args[1+i], found[i])

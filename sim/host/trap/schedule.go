@@ -25,18 +25,20 @@ const (
 
 // scheduler is the state of the choice of threads.
 type scheduler struct {
-	draws     uint64
-	preempt   uint64 // a thread gives way after one in so many calls; 0: only when it blocks
-	calls     int    // in this slice
-	hostCalls int
-	realReads int   // since the host was last idle
-	slices    int   // since the host was last idle
-	restUntil int64 // on the monotonic clock
-	yields    bool  // the running thread has asked to give way
-	runnable  []*thread
-	spinners  []*thread       // those that were parked, and after which no other thread has run
-	loaded    map[string]bool // the real files that it has opened
-	collector collector
+	draws      uint64
+	preempt    uint64 // a thread gives way after one in so many calls; 0: only when it blocks
+	calmUntil  uint64 // no draw after the latest and up to this one makes it give way
+	calls      int    // in this slice
+	hostCalls  int
+	realReads  int   // since the host was last idle
+	slices     int   // since the host was last idle
+	restUntil  int64 // on the monotonic clock
+	yields     bool  // the running thread has asked to give way
+	runnable   []*thread
+	spinners   []*thread       // those that were parked, and after which no other thread has run
+	loaded     map[string]bool // the real files that it has opened
+	collector  collector
+	forecaster forecaster
 	accounts
 
 	// idleAt is when no thread could last go on, and quietAt when that was not for the pause of a busy one.
@@ -59,8 +61,10 @@ func (h *host) loads(name string) {
 // draw returns the next seeded choice among n.
 func (h *host) draw(n uint64) uint64 {
 	h.draws++
-	return h.key.Of("threads").Int(h.draws).Below(n)
+	return h.drawNumber(h.draws, n)
 }
+
+func (h *host) drawNumber(number, n uint64) uint64 { return h.key.Of("threads").Int(number).Below(n) }
 
 // changed notes that a waiting thread may be able to go on.
 func (h *host) changed() {
@@ -102,6 +106,7 @@ func (h *host) runThreads() {
 		}
 		h.beginAccounting(t)
 		h.turn(t, r)
+		t.checkCaughtUp()
 		h.account()
 		h.wakeSpinners(t)
 		h.restAfterCollecting(t)
@@ -219,6 +224,7 @@ func (h *host) release(t *thread, r result) bool {
 	if r == native {
 		return h.survived(t, t.Continue())
 	}
+	t.forecast()
 	return h.survived(t, t.Return(int64(r)))
 }
 

@@ -50,10 +50,11 @@ type thread struct {
 	nice    int
 	identity
 
-	used int64 // processor time, in nanoseconds
-	spin spinState
-	late lateness
-	busy busyState
+	used   int64 // processor time, in nanoseconds
+	spin   spinState
+	late   lateness
+	busy   busyState
+	habits habits
 
 	hasBlocked bool // in its current call
 

@@ -19,10 +19,18 @@ func (d *description) blocks() bool { return d.flags&syscall.O_NONBLOCK == 0 }
 func (t *thread) buffer() segments { return segments{{t.Args[1], t.Args[2]}} }
 func (t *thread) vector() segments { return t.segments(t.Args[1], t.int(2)) }
 
-func (t *thread) read(d *description) result  { return t.readInto(d, t.buffer()) }
+func (t *thread) read(d *description) result {
+	t.learnTransfer(reading, d)
+	return t.readInto(d, t.buffer())
+}
+
 func (t *thread) readv(d *description) result { return t.readInto(d, t.vector()) }
 
-func (t *thread) write(d *description) result  { return t.writeFrom(d, t.buffer()) }
+func (t *thread) write(d *description) result {
+	t.learnTransfer(writing, d)
+	return t.writeFrom(d, t.buffer())
+}
+
 func (t *thread) writev(d *description) result { return t.writeFrom(d, t.vector()) }
 
 // scratch returns memory that is valid until the next call of scratch.

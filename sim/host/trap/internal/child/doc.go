@@ -9,6 +9,7 @@
 //   - A patch (patch.go) writes such code. Where the kernel lets only a tracer do so, a short-lived thread is that tracer.
 //   - The clock page (clock.go) is memory shared with the program. The functions of the vDSO are redirected to read it, and so
 //     are the processor's counter and random numbers (processor.go). It also has code that a thread is led through (interject.go).
+//   - A forecast (forecast.go) in that page has answers that a thread takes without a trap. Its calls are replayed at its next stop.
 //   - A tracer (tracer.go) is attached with ptrace within one call of this package, never longer: to park a thread that spins
 //     (spin.go), to correct what a signal handler gets (signal.go), in a container to fix a new program's addresses (layout.go),
 //     and on arm64 to hide features of the processor from each new program.

@@ -32,6 +32,8 @@ type Policy struct {
 	PreemptsGo bool
 	// SimulatesProcessor replaces the processor's counter and random numbers, such as rdtsc and rdrand, with the clock page's.
 	SimulatesProcessor bool
+	// Forecasts lets programs answer calls themselves: see Thread.Forecast. It needs SimulatesProcessor.
+	Forecasts bool
 	// HidesCore makes rdpid and cpuid answer as on the first core. It needs SimulatesProcessor.
 	HidesCore bool
 	// Siblings makes every new process a child of this one, so that the real kernel sends a program no SIGCHLD.

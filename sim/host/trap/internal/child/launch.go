@@ -42,6 +42,7 @@ type Group struct {
 	signals     uint64         // counts those that may have been sent to its threads
 	reply       response       // the argument of the ioctl, which would otherwise be allocated for each call
 	unsimulated []Instruction
+	replay      replay
 	isCopy      bool // of a Template, which owns the process group, the listener and the page
 	// intercept is for tests. It sees each request to the listener before the kernel does.
 	intercept func(request uintptr, argument unsafe.Pointer)

@@ -24,6 +24,14 @@ func (t *Thread) transfer(call uintptr, address uint64, b []byte) bool {
 	if len(b) == 0 {
 		return true
 	}
+	if r := &t.Process.group.replay; r.thread != nil {
+		if call == abi.SysProcessVMReadv {
+			r.read(t, address, b)
+		} else {
+			r.write(t, address, b)
+		}
+		return true
+	}
 	local, remote := syscall.Iovec{Base: &b[0], Len: uint64(len(b))}, [2]uint64{address, uint64(len(b))}
 	n, _, errno := syscall.RawSyscall6(call, uintptr(t.tid), uintptr(unsafe.Pointer(&local)), 1, uintptr(unsafe.Pointer(&remote)), 1, 0)
 	return errno == 0 && int(n) == len(b)

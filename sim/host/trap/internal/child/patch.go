@@ -51,6 +51,7 @@ func (e edit) as(call uintptr) []arch.Transfer {
 
 // transferCode leaves to a tracer only what the kernel refuses without one, because a thread costs as much as ten transfers.
 func (p *Process) transferCode(all []arch.Transfer) error {
+	p.group.replay.disturb()
 	for i, t := range all {
 		if err := p.openMemory(); err != nil {
 			return err

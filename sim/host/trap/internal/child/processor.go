@@ -33,21 +33,28 @@ type planKey struct {
 
 // planFor returns the plan for the file that a link of /proc leads to.
 func (g *Group) planFor(link string) *rewrite.Plan {
-	var st syscall.Stat_t
 	name, _ := os.Readlink(link)
 	// The dynamic loader reads the counter only for its own statistics, and is in every process.
-	if syscall.Stat(link, &st) != nil || strings.HasPrefix(path.Base(name), "ld-linux") {
+	if strings.HasPrefix(path.Base(name), "ld-linux") {
 		return &rewrite.Plan{}
 	}
 	// The C library is in every process too, and asks cpuid only about caches.
-	options := rewrite.Options{CountsPolls: g.policy.PreemptsGo, HidesCore: g.policy.HidesCore && path.Base(name) != "libc.so.6"}
-	key := planKey{fileID{st.Dev, st.Ino, st.Ctim}, options}
-	find, _ := plans.LoadOrStore(key, sync.OnceValue(func() *rewrite.Plan { return findPlan(link, st.Size, options) }))
-	plan := find.(func() *rewrite.Plan)()
+	hidesCore := g.policy.HidesCore && path.Base(name) != "libc.so.6"
+	plan := cachedPlan(link, rewrite.Options{CountsPolls: g.policy.PreemptsGo, HidesCore: hidesCore, GoCalls: g.policy.Forecasts})
 	for _, instruction := range plan.Left {
 		g.noteUnsimulated(Instruction{instruction, name})
 	}
 	return plan
+}
+
+func cachedPlan(link string, options rewrite.Options) *rewrite.Plan {
+	var st syscall.Stat_t
+	if syscall.Stat(link, &st) != nil {
+		return &rewrite.Plan{}
+	}
+	key := planKey{fileID{st.Dev, st.Ino, st.Ctim}, options}
+	find, _ := plans.LoadOrStore(key, sync.OnceValue(func() *rewrite.Plan { return findPlan(link, st.Size, options) }))
+	return find.(func() *rewrite.Plan)()
 }
 
 func (g *Group) noteUnsimulated(in Instruction) {
@@ -88,14 +95,21 @@ func (t *Thread) mapsCode() bool {
 
 // mapCode makes such a call if the code must be rewritten, and returns the response that ends it.
 func (t *Thread) mapCode() (response, error) {
-	size, offset := t.Args[1], t.Args[5]
-	plan := t.Process.group.planFor(t.Proc(fmt.Sprint("fd/", int32(t.Args[4]))))
-	if plan.Empty() || plan.Offset < offset || plan.Offset+plan.End-plan.Start > offset+size+pageSize-1 {
+	size, offset, link := t.Args[1], t.Args[5], t.Proc(fmt.Sprint("fd/", int32(t.Args[4])))
+	isMapped := func(p *rewrite.Plan) bool {
+		return !p.Empty() && p.Offset >= offset && p.Offset+p.End-p.Start <= offset+size+pageSize-1
+	}
+	plan, calls := t.Process.group.planFor(link), t.libraryCallsFor(link)
+	if !isMapped(plan) && !isMapped(calls) {
 		return response{flags: flagContinue}, nil
 	}
 	address, err := t.interject(t.Call)
-	if err == nil && address > 0 {
-		err = t.rewrite(plan, uint64(address)+plan.Offset-offset-plan.Start)
+	biasOf := func(p *rewrite.Plan) uint64 { return uint64(address) + p.Offset - offset - p.Start }
+	if err == nil && address > 0 && isMapped(plan) {
+		err = t.rewrite(plan, biasOf(plan))
+	}
+	if err == nil && address > 0 && isMapped(calls) {
+		err = t.rewriteLibraryCalls(calls, biasOf(calls))
 	}
 	return response{value: address}, err
 }
@@ -114,9 +128,17 @@ func (t *Thread) rewrite(plan *rewrite.Plan, bias uint64) error {
 		t.Process.group.noteUnsimulated(Instruction{rewrite.Names, "a file with no free addresses near it"})
 		return err
 	}
-	var edits []edit
-	for _, e := range plan.Code(bias, area, rewrite.Functions{Ticks: arch.TicksCode, Random: arch.RandomCode, Poll: arch.PollCode}) {
+	if plan.HasCalls {
+		t.Process.group.installInterpreter()
+	}
+	return t.Process.write(editsOf(plan, bias, area)...)
+}
+
+// editsOf returns the trampolines for an area, and then the jumps to them.
+func editsOf(plan *rewrite.Plan, bias, area uint64) (edits []edit) {
+	functions := rewrite.Functions{Ticks: arch.TicksCode, Random: arch.RandomCode, Poll: arch.PollCode, Forecast: arch.ForecastCode}
+	for _, e := range plan.Code(bias, area, functions) {
 		edits = append(edits, edit{e.Address, e.Code})
 	}
-	return t.Process.write(edits...)
+	return edits
 }

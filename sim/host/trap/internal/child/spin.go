@@ -16,7 +16,7 @@ import (
 // The only memory that may differ from lap to lap is that of counters which the loop never reads: see counters.go.
 
 // Parked reports whether the thread's call is a sched_yield that it was made to call because it spins. Its result is not used.
-func (t *Thread) Parked() bool { return t.runs(arch.ParkCode) }
+func (t *Thread) Parked() bool { return !t.isAhead && t.runs(arch.ParkCode) }
 
 // parkIfSpinning looks for a cycle of at most so many instructions in a running thread. The thread runs on in either case.
 func (t *Thread) parkIfSpinning(steps int) {

@@ -37,6 +37,7 @@ type Thread struct {
 	signals     uint64       // the group's count of them when it stopped
 	corrections []SignalInfo // of the signals that it is about to take
 	inVfork     bool
+	isAhead     bool      // see IsAhead
 	fork        arch.Fork // its latest
 	clears      uint64    // the word that the kernel clears when it exits
 
@@ -72,6 +73,7 @@ const (
 
 // Proc returns the path of one of the thread's files in the real /proc.
 func (t *Thread) Proc(name string) string {
+	t.Process.group.replay.disturb()
 	return fmt.Sprintf("/proc/%d/task/%d/%s", t.Process.pid, t.tid, name)
 }
 
@@ -91,13 +93,16 @@ func (t *Thread) Continue() (err error) {
 
 // resume runs the thread until the filter next traps it.
 func (t *Thread) resume(r response) error {
+	if t.Process.group.replay.thread != nil {
+		return t.checkNote(r)
+	}
 	switch restores := arch.ParksByTracer && t.Parked(); {
 	case !restores && len(t.corrections) == 0:
 		t.respond(r)
 	case !t.respondTraced(r, restores):
 		return errors.New("a thread that was parked cannot go on, because another tracer has attached to it")
 	}
-	return t.await()
+	return t.endForecast(t.await())
 }
 
 // Install makes a descriptor of the thread's process refer to a file of this process. It fails for a high number, and for
@@ -127,6 +132,7 @@ func (t *Thread) respond(r response) {
 	if t.signals != g.signals {
 		t.addDescriptor(math.MaxInt32, g.lifeline)
 	}
+	g.replay.disturb()
 	g.reply = r
 	g.reply.id = t.id
 	g.Clock.ResetPolls()

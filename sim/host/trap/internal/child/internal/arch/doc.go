@@ -3,10 +3,11 @@
 //
 // Files without an architecture in their name are the interface. seam.go lists what each architecture supplies, in files that
 // end in its name: the code that runs in programs (code), the patches that lead a thread there (lead), registers (registers),
-// single steps (step, with decode), and the little that runs in this process (self, transfer).
+// single steps (step, with decode), the interpreter of forecasts (forecast), and the little that runs in this process (self, transfer).
 //
 // Invariant: code reaches a program only in a file before that is mapped, or through /proc/PID/mem or ptrace. Each makes the
-// kernel clean the instruction cache, which a store from this process would leave stale on arm64.
+// kernel clean the instruction cache, which a store from this process would leave stale on arm64. The code for forecasts is
+// exempt, because only amd64 has it.
 //
 // Owns: the layout of the clock page, and the protocols of its code.
 //

@@ -5,14 +5,14 @@ package arch
 import "unsafe"
 
 // The clock page is a page of code and one of data. Without address randomization they lie in the gap between the libraries and
-// the stack, close enough to the vDSO for a relative jump. The scratch area and a page of zeros follow, in the same mapping.
+// the stack, close enough to the vDSO for a relative jump. The scratch area, a page of zeros and the forecast follow, in the same mapping.
 //
 // This process and the programs take turns, and each turn begins and ends in the kernel, which orders their accesses. So the
 // data needs no barrier.
 const (
 	PageSize  = 4096
 	ClockData = ClockCode + PageSize
-	ClockSize = EmptyAddress + PageSize - ClockCode
+	ClockSize = Trampolines + TrampolineSlots*TrampolineSlotSize - ClockCode
 	ClockFD   = 511
 
 	// The scratch area has room for all the pointers that execve takes, and takes memory only where it is written.

@@ -10,6 +10,7 @@
 // bounds of functions come from .eh_frame, which stripped files have too.
 //
 // The same trampolines count how often a Go program polls, so that a loop which waits without a system call can be preempted.
+// They also lead from the system calls of Go and of the C library to the interpreter of forecasts, on amd64.
 //
 // Owns: decoding instructions as far as their length and their relative operands, and the layout of trampolines.
 //

@@ -40,6 +40,7 @@ type site struct {
 	address   uint64
 	displaced []instruction
 	polls     bool // it is the entry of one of the polls, and no instruction is replaced
+	calls     bool // a system call follows, and no instruction is replaced
 }
 
 func (p *Plan) decode(code []byte) (instruction, bool) {
@@ -91,22 +92,27 @@ func (p *Plan) hasNamed(code []byte) bool {
 	return false
 }
 
-func (p *Plan) addFunction(code []byte, start uint64) {
-	if !p.hasNamed(code) {
-		return
-	}
-	var all []instruction
-	targets := map[uint64]bool{}
+// decodeFunction returns the instructions and the targets of their branches, or nothing unless all bytes are instructions.
+func (p *Plan) decodeFunction(code []byte, start uint64) (all []instruction, targets map[uint64]bool) {
+	targets = map[uint64]bool{}
 	for rest, address := code, start; len(rest) > 0; {
 		in, ok := p.decode(rest)
 		if !ok {
-			return
+			return nil, nil
 		}
 		if in.branches {
 			targets[in.target(address)] = true
 		}
 		all, rest, address = append(all, in), rest[len(in.code):], address+uint64(len(in.code))
 	}
+	return all, targets
+}
+
+func (p *Plan) addFunction(code []byte, start uint64) {
+	if !p.hasNamed(code) {
+		return
+	}
+	all, targets := p.decodeFunction(code, start)
 	for address := start; len(all) > 0; {
 		passed := all[:1]
 		if name := all[0].name(); name != "" {

@@ -12,7 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/host/trap/internal/child/internal/symbols"
 )
 
-// Each architecture supplies Names, the type site, addInstructions, addPoll with pollSize, and the methods Place, Reaches and Code.
+// Each architecture supplies Names, the type site, addInstructions, addPoll with pollSize, addCalls, addLibraryCalls, and the methods Place, Reaches and Code.
 
 const pageSize = 4096
 
@@ -20,6 +20,8 @@ const pageSize = 4096
 type Plan struct {
 	// Left names the instructions of which there is at least one that cannot be replaced.
 	Left []string
+	// HasCalls says that some system calls enter Functions.Forecast.
+	HasCalls bool
 	// Entry is the entry point, and Lowest the address of the first segment.
 	Entry, Lowest uint64
 	// Start and End bound the executable segment, and Offset is where it starts in the file.
@@ -33,6 +35,10 @@ type Plan struct {
 type Options struct {
 	CountsPolls bool // see addPolls
 	HidesCore   bool // rdpid and cpuid answer as on the first core
+	// GoCalls rewrites the system calls of a Go program whose polls are counted. Any other has no area for trampolines.
+	GoCalls bool
+	// OnlyCalls rewrites the system calls of a library, and nothing else.
+	OnlyCalls bool
 }
 
 // Functions are the addresses of the code that stands in for the instructions. It must change no register but its results.
@@ -41,6 +47,8 @@ type Functions struct {
 	Ticks  uint64 // returns the counter
 	Random uint64 // returns 64 bits, and sets the flags of success
 	Poll   uint64 // has no result, and may change the flags
+	// Forecast is jumped to before a system call, and jumps back to it or past it.
+	Forecast uint64
 }
 
 // Edit is code for an address.
@@ -59,6 +67,12 @@ func (p *Plan) Empty() bool { return len(p.sites) == 0 }
 // architecture.
 func Find(content []byte, o Options) *Plan {
 	p := &Plan{options: o}
+	if o.OnlyCalls {
+		if f, err := symbols.Open(content); err == nil && f.Machine == abi.ELFMachine {
+			p.addLibraryCalls(f, content, p.locate(f.File, content))
+		}
+		return p
+	}
 	if f, err := elf.NewFile(bytes.NewReader(content)); err == nil && f.Machine == abi.ELFMachine {
 		p.addInstructions(f, content, p.locate(f, content))
 	}
@@ -112,7 +126,12 @@ func functions(frames []byte, address uint64) func(yield func(from, to uint64) b
 // iteration of a map draw random numbers, so a loop around them never returns to an earlier state.
 var polls = []string{"runtime.selectgo", "runtime.chanrecv", "runtime.chansend", "runtime.mapiterinit", "runtime.mapIterStart"}
 
-// addPolls makes each poll of a Go program call Functions.Poll first.
+// goCalls are the functions through which the releases of Go make the system calls that a forecast can answer.
+var goCalls = []string{
+	"internal/runtime/syscall/linux.Syscall6", "internal/runtime/syscall.Syscall6", "runtime/internal/syscall.Syscall6", "runtime.futex",
+}
+
+// addPolls makes each poll of a Go program call Functions.Poll first. It also adds the program's system calls.
 func (p *Plan) addPolls(content []byte) {
 	f, err := symbols.Open(content)
 	if err != nil || f.Machine != abi.ELFMachine || f.Go == nil {
@@ -122,6 +141,14 @@ func (p *Plan) addPolls(content []byte) {
 	for _, name := range polls {
 		if function := f.Go.LookupFunc(name); function != nil {
 			p.addPoll(part(text, function.Entry-p.Start, pollSize), function.Entry)
+		}
+	}
+	if !p.options.GoCalls || p.Empty() {
+		return
+	}
+	for _, name := range goCalls {
+		if function := f.Go.LookupFunc(name); function != nil {
+			p.addCalls(part(text, function.Entry-p.Start, function.End-function.Entry), function.Entry, nil)
 		}
 	}
 }

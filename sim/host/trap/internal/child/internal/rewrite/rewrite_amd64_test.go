@@ -46,6 +46,31 @@ func TestWhatIsReplaced(t *testing.T) {
 	}
 }
 
+func TestWhichSystemCallsAreRewritten(t *testing.T) {
+	for _, c := range []struct {
+		name, code string
+		displaced  uint64
+	}{
+		{"futex", "b8ca000000 0f05 c3", 5},
+		{"read, whose number takes two bytes", "8b7c2408 31c0 0f05 c3", 6},
+		{"a call that is never forecast", "b839000000 0f05 c3", 0},
+		{"the target of a jump", "7404 8b7c2408 31c0 0f05 c3", 0},
+		{"the target of another function's jump", "90909090 90909090 90909090 8b7c2408 31c0 0f05 c3", 0},
+		{"a table of jumps", "ffe0 8b7c2408 31c0 0f05 c3", 0},
+		{"after a call", "e800010000 31c0 0f05 c3", 0},
+		{"after another system call", "b839000000 0f05 90 31c0 0f05 c3", 0},
+		{"the return from a signal handler", "00 48c7c00f000000 0f05", 0},
+	} {
+		var p Plan
+		p.addCalls(bytesOf(t, c.code), 0x1000, map[uint64]bool{0x1010: true})
+		var displaced uint64
+		for _, s := range p.sites {
+			displaced += sizeOf(s.displaced)
+		}
+		assert.Equal(t, c.displaced, displaced, c.name)
+	}
+}
+
 func TestAMovedInstructionMeansTheSameAddress(t *testing.T) {
 	for _, code := range []string{"73f0", "eb10", "0f8400010000", "e900010000", "4c8d2d557e0100", "802552860100df"} {
 		in, ok := decode(bytesOf(t, code))

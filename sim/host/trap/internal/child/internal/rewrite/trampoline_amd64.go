@@ -39,7 +39,11 @@ func (p *Plan) Code(bias, area uint64, f Functions) []Edit {
 			a.move(in, address)
 			address += uint64(len(in.code))
 		}
-		a.refer(address, opJump)
+		if s.calls {
+			a.enterForecast(f.Forecast, address)
+		} else {
+			a.refer(address, opJump)
+		}
 	}
 	edits[0].Code = a.code
 	return edits
@@ -64,7 +68,11 @@ func (in instruction) movable() bool {
 // ends reports whether the next instruction is reached only from elsewhere, such as a table of jumps.
 func (in instruction) ends() bool {
 	op := in.code[in.opcode]
-	return op == opJump || op == opShortJump || op == opReturn || op == opIndirect && in.code[in.opcode+1]>>4&3 == 2
+	return op == opJump || op == opShortJump || op == opReturn || in.jumpsIndirectly()
+}
+
+func (in instruction) jumpsIndirectly() bool {
+	return in.code[in.opcode] == opIndirect && in.code[in.opcode+1]>>4&3 == 2
 }
 
 // assembler appends code to an area that begins with the two addresses of Functions.
