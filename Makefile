@@ -381,7 +381,7 @@ bench-curator: java-library
 # The plan of one mistake must not find the next.
 bench-kazoo: bin/zoobreak
 	rm -rf bench/kazoo/zoobreak-plans
-	cd bench/kazoo && MISTAKE='$(MISTAKE)' ZOOBREAK_BINARY=$(CURDIR)/bin/zoobreak PYTHONPATH=$(CURDIR)/cmd/zoobreak/packages/python \
+	cd bench/kazoo && MISTAKE='$(MISTAKE)' PATH=$(CURDIR)/bin:$$PATH PYTHONPATH=$(CURDIR)/cmd/zoobreak/packages/python \
 		python3 -m pytest -p zoobreak.pytest_plugin
 
 bench-large:

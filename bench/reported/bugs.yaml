@@ -246,7 +246,6 @@
   libraries: ["github.com/docker/libkv@VERSION"]
   affected: v0.2.1
   sources: [bench/reported/gotests/libkv/libkv_test.go]
-  accept: [slow-failover]
   symptom: which nobody has put
 
 - name: go-zookeeper-34
@@ -257,7 +256,6 @@
   affected: v1.0.2
   fixed: v1.0.3
   sources: [bench/reported/gotests/callback/callback_test.go]
-  accept: [slow-failover]
   symptom: ^view-converges
 
 - name: samuel-73
@@ -268,7 +266,6 @@
   affected: v0.0.0-20150415181332-d0e0d8e11f31
   fixed: v0.0.0-20150817175050-177002e16a00
   sources: [bench/reported/gotests/sharedconn/sharedconn_test.go]
-  accept: [slow-failover]
   symptom: ^(program-stuck|test-failed|guest-panic)
 
 - name: samuel-67
@@ -279,7 +276,6 @@
   affected: v0.0.0-20150817175050-177002e16a00
   fixed: v0.0.0-20161028232340-1d7be4effb13
   sources: [bench/reported/gotests/election/election_test.go]
-  accept: [slow-failover]
   symptom: ^(one-holder|leader-notified)
 
 - name: kazoo-645

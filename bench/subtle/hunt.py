@@ -102,7 +102,7 @@ class Tests:
         if service != PYTHON_SERVICE:
             test = [str(self.work / "services.test"), f"-test.run=^Test{service.title()}$", "-test.timeout=0", "-test.v"]
             return test + [f"-zoobreak.{setting}" for setting in settings]
-        settings += ["plans=testdata/zoobreak", "clients=3", "with=thorough,kills,pauses", "strict", "env=MISTAKE"]
+        settings += ["plans=testdata/zoobreak", "clients=3", "with=thorough,kills,pauses", "env=MISTAKE"]
         settings += [f"checker={sys.executable}", "checker=checks.py", "accept=kazoo/silent-server"]
         return [str(self.zoobreak), "hunt", *(f"--{setting}" for setting in settings), "--", sys.executable, "rotation.py"]
 

@@ -28,7 +28,6 @@ func hunt(t *testing.T, program func(*zootest.Process, *Client), options ...zoot
 	} else {
 		options = append(options, zootest.Seeds(8)) // for make test
 	}
-	options = append(options, zootest.Accept("slow-failover", "go-zookeeper/zk waits for a silent server for longer than a session"))
 	test := func(t *testing.T) {
 		zootest.Hunt(t, zootest.World{}, func(p *zootest.Process) {
 			c, err := Connect(p.Servers(), fmt.Sprint("c", p.Index()), p.Dial, p, mistake)

@@ -32,7 +32,6 @@ func hunt(t *testing.T, serve func(*zootest.Process, Config) error, use func(*us
 		require.GreaterOrEqual(t, i, 0, "MISTAKE: there is no %q; see mistakes.go", name)
 		mistakes = append(mistakes, Mistakes[i])
 	}
-	options = append(options, zootest.Accept("slow-failover", "go-zookeeper/zk waits for a silent server for longer than a session"))
 	if len(mistakes) == 0 {
 		options = append(options, zootest.Seeds(8)) // for make test
 	}

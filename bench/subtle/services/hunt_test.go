@@ -19,7 +19,7 @@ func hunt(t *testing.T, service func(Process, Mistake), properties ...zootest.Op
 	if mistake != "" && !slices.Contains(Mistakes, mistake) {
 		t.Fatalf("MISTAKE: there is no %q; see mistakes.go", mistake)
 	}
-	options := append(properties, zootest.Thorough(), zootest.Strict(), zootest.Accept("slow-failover", "the services survive an expiry"))
+	options := append(properties, zootest.Thorough())
 	world := zootest.World{Clients: processes, Kills: true, Pauses: true}
 	zootest.Hunt(t, world, func(p *zootest.Process) { service(p, mistake) }, options...)
 }
