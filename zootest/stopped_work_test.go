@@ -52,7 +52,10 @@ func TestCallsThatCeaseAfterAFailureAreAFinding(t *testing.T) {
 	require.Empty(t, signaturesOfTwo(t, inBackground(func(p *Process, conn *zk.Conn) {
 		for ; p.Running(); time.Sleep(time.Second) {
 			if attemptRead(p, conn) != nil {
-				time.Sleep(time.Minute)
+				select {
+				case <-time.After(5 * time.Minute):
+				case <-p.Context().Done():
+				}
 			}
 		}
 	}), briefCut), "a backoff")

@@ -59,12 +59,17 @@ func Checker(habits []Habit, roles Roles) checkers.Checker {
 		r.Threat(Rules()[0].Threat, len(t.index.Faults()))
 		for _, s := range t.stopped(habits, timesOf(end)) {
 			message, evidence := t.describe(s)
-			r.Find(Rule, s.String(), outcome.Bug, append(evidence, end.Seq), "%s", message)
+			shape := s.String()
+			if s.inOne {
+				shape += inOneProcess
+			}
+			r.Find(Rule, shape, outcome.Bug, append(evidence, end.Seq), "%s", message)
 		}
 	})
 }
 
-// stopped leaves out a habit whose last process has ended with all others of its role, because that says it all.
+// stopped leaves out a habit whose last process has ended with all others of its role, because that says it all. Likewise it
+// leaves out the writes of a multi that has stopped.
 func (t *Traffic) stopped(habits []Habit, times Times) []state {
 	all := slices.DeleteFunc(t.statesOf(habits, times), func(s state) bool { return !s.hasStopped(times) })
 	ended := map[int]bool{}
@@ -73,7 +78,10 @@ func (t *Traffic) stopped(habits []Habit, times Times) []state {
 			ended[life.process] = ended[life.process] || s.Kind == Alive
 		}
 	}
-	return slices.DeleteFunc(all, func(s state) bool { return s.Kind != Alive && s.last != nil && ended[s.last.process] })
+	multiStopped := slices.ContainsFunc(all, func(s state) bool { return s.Kind == Multi })
+	return slices.DeleteFunc(all, func(s state) bool {
+		return s.Kind != Alive && s.last != nil && ended[s.last.process] || multiStopped && s.isSingleWrite() && (s.last == nil || s.last.inMulti)
+	})
 }
 
 // Weakened returns a warning about each lost watch, and each habit that fewer processes have than without faults.

@@ -28,8 +28,12 @@ func (t *Traffic) describe(s state) (message string, evidence []uint64) {
 		message += fmt.Sprintf("; at %s %s", e.at, e.text)
 		evidence = append(evidence, e.position)
 	}
-	const ending = "%s. No process had it in the last %s, all after the faults; without faults it %s"
-	return fmt.Sprintf(ending, message, s.silence.Round(time.Second), usual), evidence
+	lack := "No process had it"
+	if s.inOne {
+		lack = "That process had no watch and sent no request"
+	}
+	const ending = "%s. %s in the last %s, all after the faults; without faults it %s"
+	return fmt.Sprintf(ending, message, lack, s.silence.Round(time.Second), usual), evidence
 }
 
 // mishap is something that has gone wrong for a process.

@@ -23,13 +23,14 @@ const (
 	Multi     Kind = "multi"
 	Attempt   Kind = "attempt"
 	Grant     Kind = "grant"
+	Release   Kind = "release" // no hold of the lock lasts much longer than the others
 	Ephemeral Kind = "ephemeral"
 	Watch     Kind = "watch"
 	Alive     Kind = "alive"
 )
 
 // kinds has first those whose end tends to explain the end of the others. Findings are in this order.
-var kinds = []Kind{Alive, Attempt, Grant, Set, Multi, Create, Delete, List, Read, Ephemeral, Watch}
+var kinds = []Kind{Alive, Attempt, Release, Grant, Set, Multi, Create, Delete, List, Read, Ephemeral, Watch}
 
 // Class is what all occurrences of a habit have in common.
 type Class struct {
@@ -59,6 +60,8 @@ type Habit struct {
 	Missing bool `json:"missing,omitempty"`
 	// Personal says that its path seems to name its one process. The same work of another process may take its place.
 	Personal bool `json:"personal,omitempty"`
+	// Backlogs are the queues that its processes look at or take from. The habit may depend on their lengths.
+	Backlogs []Backlog `json:"backlogs,omitempty"`
 }
 
 // Wait is the part of a plan that keeps all programs and the background writer running after the faults.
@@ -67,6 +70,9 @@ type Wait struct {
 	For []Habit `json:"for,omitempty"`
 	// LearnUntil is set in a plan that shows the habits instead. Its run lasts at least so long.
 	LearnUntil clock.Span `json:"learn_until,omitempty"`
+	// Stagger is the time between the starts of two clients in such a plan. Reversed starts the last client first.
+	Stagger  clock.Span `json:"stagger,omitempty"`
+	Reversed bool       `json:"reversed,omitempty"`
 }
 
 // maxLearning bounds the time of an edited plan. It exceeds the longest wait that follows the longest plan.
@@ -80,6 +86,9 @@ func (w *Wait) Validate() error {
 	if w.LearnUntil < 0 || w.LearnUntil > maxLearning {
 		return fmt.Errorf("learn_until is %v; it must be 0 to %v", w.LearnUntil, maxLearning)
 	}
+	if w.Stagger < 0 || time.Duration(w.Stagger) > longestGap {
+		return fmt.Errorf("stagger is %v; it must be 0 to %v", w.Stagger, longestGap)
+	}
 	for i, h := range w.For {
 		switch {
 		case !slices.Contains(kinds, h.Kind):
@@ -89,4 +98,15 @@ func (w *Wait) Validate() error {
 		}
 	}
 	return nil
+}
+
+// StartDelay returns how much later than usual one of so many clients starts. The wait may be nil.
+func (w *Wait) StartDelay(client, clients int) time.Duration {
+	switch {
+	case w == nil:
+		return 0
+	case w.Reversed:
+		return time.Duration(clients-client) * time.Duration(w.Stagger)
+	}
+	return time.Duration(client-1) * time.Duration(w.Stagger)
 }

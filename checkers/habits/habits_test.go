@@ -1,6 +1,7 @@
 package habits_test
 
 import (
+	"cmp"
 	"fmt"
 	"testing"
 	"time"
@@ -38,7 +39,7 @@ type program func(turn)
 func (t turn) session() wire.SessionID { return wire.SessionID(t.client) }
 
 func (t turn) do(op history.Op, status history.Status) {
-	op.Client, op.Session = t.client, t.session()
+	op.Client, op.Session = t.client, cmp.Or(op.Session, t.session())
 	t.log.Return(t.log.Call(at(t.second), op), at(t.second), status, func(*history.Op) {})
 }
 
@@ -55,6 +56,13 @@ func (t turn) node(kind history.FactKind, path wire.Path) {
 	t.fact(history.Fact{Kind: kind, Server: 1, Path: path, Session: t.session(), Zxid: wire.Zxid(len(t.log.Facts) + 1)})
 }
 
+// commit records a transaction with one change.
+func (t turn) commit(op wire.OpCode, event wire.EventType, path wire.Path) {
+	zxid := wire.Zxid(len(t.log.Facts) + 1)
+	t.fact(history.Fact{Kind: history.Applied, Server: 1, Zxid: zxid, Session: t.session(), Op: op})
+	t.fact(history.Fact{Kind: history.NodeChanged, Server: 1, Zxid: zxid, Path: path, Guest: &history.Guest{Event: event}})
+}
+
 // run has two processes. With a fault, the first so many of them are told to give up.
 func run(p program, fault bool, quitters int) *history.Log {
 	log := &history.Log{}
@@ -66,7 +74,7 @@ func run(p program, fault bool, quitters int) *history.Log {
 			t := turn{log: log, client: client, second: second, faulty: fault && second >= faultAt}
 			t.stopped = t.faulty && client <= quitters
 			if second == 0 {
-				t.fact(history.Fact{Kind: history.Dialed, Client: client, Guest: &history.Guest{}})
+				t.fact(history.Fact{Kind: history.Dialed, Client: client, Guest: &history.Guest{ZooKeeper: true}})
 				t.request(history.Handshake, "")
 			}
 			p(t)
@@ -109,13 +117,25 @@ func unlessStopped(p program) program {
 	}
 }
 
+// standingBy lets a process that has given up its habit poll for its next turn.
+func standingBy(p program) program {
+	return func(t turn) {
+		if p(t); t.stopped {
+			t.request("exists", "/turn")
+		}
+	}
+}
+
 var poller = unlessStopped(func(t turn) { t.request("getChildren", "/jobs") })
 
 func TestEachKindOfHabit(t *testing.T) {
 	for name, p := range map[string]program{
 		"list /jobs":      poller,
 		"set /jobs/job-*": unlessStopped(func(t turn) { t.request("setData", wire.Path(fmt.Sprint("/jobs/job-", t.second))) }),
-		"grant /lock":     unlessStopped(func(t turn) { t.do(history.Op{Kind: history.Acquire, Name: "/lock"}, history.OK) }),
+		"grant /lock": unlessStopped(func(t turn) {
+			t.do(history.Op{Kind: history.Acquire, Name: "/lock"}, history.OK)
+			t.do(history.Op{Kind: history.Release, Name: "/lock"}, history.OK)
+		}),
 		"attempt poll": unlessStopped(func(t turn) {
 			t.fact(history.Fact{Kind: factkind.AttemptSucceeded, Client: t.client, Guest: &history.Guest{Statement: &recorded.Statement{Name: "poll"}}})
 		}),
@@ -135,7 +155,7 @@ func TestEachKindOfHabit(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			stopped, weakened := judge(t, p, 0)
 			assert.Empty(t, append(stopped, weakened...))
-			stopped, weakened = judge(t, p, 1)
+			stopped, weakened = judge(t, standingBy(p), 1)
 			assert.Empty(t, stopped)
 			assert.Equal(t, []string{name}, weakened)
 			stopped, weakened = judge(t, p, 2)
@@ -199,6 +219,12 @@ func TestCorrectProgramsThatChangeAfterAFault(t *testing.T) {
 			}
 		},
 		"its id has no digit": func(t turn) {
+			if t.client == 2 {
+				return
+			}
+			if t.faulty && t.second == faultAt {
+				t.do(history.Op{Kind: history.Wire, Name: history.Handshake, Session: 7}, history.OK)
+			}
 			t.request("setData", map[bool]wire.Path{false: "/members/kqzw/beat", true: "/members/xrtp/beat"}[t.faulty])
 		},
 		"the next leader writes under its own name": func(t turn) {
@@ -245,7 +271,7 @@ func TestOneReactionToAReconnectIsNoReturn(t *testing.T) {
 
 func TestTheWaitEndsAsSoonAsItCan(t *testing.T) {
 	pending := func(quitters, second int) bool {
-		return habits.Observe(run(poller, true, quitters), nil, at(second)).Pending(learn(poller)[1:], times)
+		return habits.Observe(run(standingBy(poller), true, quitters), nil, at(second)).Pending(learn(poller)[1:], times)
 	}
 	assert.True(t, pending(0, faultAt+1))
 	assert.False(t, pending(0, faultAt+2))
@@ -281,6 +307,9 @@ func TestWritesMayMoveIntoAMulti(t *testing.T) {
 				name = requests[1]
 			}
 			t.request(name, paths[name])
+			if name == "multi" {
+				t.commit(wire.OpMulti, wire.NodeDataChanged, "/stats")
+			}
 		}, 0)
 		assert.Empty(t, stopped, requests)
 	}

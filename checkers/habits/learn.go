@@ -13,11 +13,13 @@ import (
 const (
 	// UsualLearning is how long it lasts, and LongLearning how long if something recurs too seldom for that.
 	UsualLearning = 65 * time.Second
-	LongLearning  = 210 * time.Second
+	LongLearning  = 250 * time.Second
+	// FormerLongLearning is that time before engine 14.
+	FormerLongLearning = 210 * time.Second
 	// LeastLearning is the shortest period that is looked at.
 	LeastLearning = 40 * time.Second
-	// longestGap lets a task that runs once a minute be a habit.
-	longestGap = 65 * time.Second
+	// longestGap lets a task be a habit that sleeps for a minute between its turns.
+	longestGap = 80 * time.Second
 	// seldom is the shortest pause for which a longer run is worth its time.
 	seldom = 12 * time.Second
 )
@@ -53,7 +55,7 @@ func (t *Traffic) Learn(since clock.Instant) (all []Habit) {
 
 func (t *Traffic) habitOf(c Class, seen []sighting, since clock.Instant) (Habit, bool) {
 	gap, lasts := t.longestPause(seen, since)
-	if !lasts {
+	if !lasts || c.Kind == Release && !t.passesOn(c) {
 		return Habit{}, false
 	}
 	h := Habit{Class: c, Gap: clock.Span(gap.Round(time.Millisecond))}
@@ -63,7 +65,7 @@ func (t *Traffic) habitOf(c Class, seen []sighting, since clock.Instant) (Habit,
 			h.Processes++
 		}
 	}
-	h.Processes = max(h.Processes, 1)
+	h.Processes, h.Backlogs = max(h.Processes, 1), t.backlogsOf(c, seen, since)
 	return h, true
 }
 
@@ -103,7 +105,7 @@ func byProcess(seen []sighting) (all [][]sighting) {
 func (t *Traffic) differByProcess(a, b Class) bool {
 	const commonStart = 3
 	areAlike := len(a.Of) == len(b.Of) && len(a.Of) > commonStart && a.Of[:commonStart] == b.Of[:commonStart]
-	if a.Kind != b.Kind || !areAlike || !differInOneName(a.Of, b.Of) {
+	if _, differInOne := differingName(a.Of, b.Of); a.Kind != b.Kind || !areAlike || !differInOne {
 		return false
 	}
 	ofA, ofB := byProcess(t.seen[a]), byProcess(t.seen[b])
@@ -117,12 +119,15 @@ func (t *Traffic) needsContention(c Class, since clock.Instant) bool {
 	return (c.Kind == Read || c.Kind == Watch) && slices.ContainsFunc(t.seen[Class{Ephemeral, c.Of}], ended)
 }
 
-// HasSeldomWork reports whether something has recurred since an instant, but too seldom to be known as a habit yet.
+// HasSeldomWork reports whether something has begun or recurred since an instant, but too seldom to be known as a habit yet.
 func (t *Traffic) HasSeldomWork(since clock.Instant) bool {
 	return slices.ContainsFunc(t.classes(), func(c Class) bool {
 		seen := t.seen[c]
 		if _, lasts := t.longestPause(seen, since); lasts {
 			return false
+		}
+		if !t.former && seen[0].from > since {
+			return true
 		}
 		for i := 1; i < len(seen); i++ {
 			if seen[i].from > since && seen[i].from.Sub(min(seen[i-1].to, t.now)) > seldom {

@@ -2,7 +2,6 @@ package habits
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -31,76 +30,38 @@ type state struct {
 	Habit
 	processes int       // that have it again
 	last      *sighting // nil if the run has never had it
-	// silence is how long after the faults nobody has had it.
+	// silence is how long after the faults nobody has had it, although it was due.
 	silence time.Duration
+	// inOne says that other processes have it again. Last and silence are then those of a dormant one.
+	inOne bool
+}
+
+func (t *Traffic) stateOf(h Habit, habits []Habit, times Times) state {
+	seen := t.sightingsOf(h, habits)
+	s, since := state{Habit: h, processes: t.resumedBy(seen, times.Recovery)}, max(t.healed, t.notDueUntil(h))
+	for i := range seen {
+		if s.last == nil || seen[i].to >= s.last.to {
+			s.last, since = &seen[i], max(since, seen[i].to)
+		}
+	}
+	s.silence = t.now.Sub(min(since, t.now))
+	hasCome := h.Missing && slices.ContainsFunc(seen, func(s sighting) bool { return !s.missing }) // the node that it polled for
+	if hasCome || h.Kind == Release && len(seen) == 0 {
+		s.processes = h.Processes
+	}
+	if 0 < s.processes && s.processes < h.Processes {
+		if last, silence := t.dormantOwner(h, seen, times.Recovery); last != nil {
+			s.last, s.silence, s.inOne = last, silence, true
+		}
+	}
+	return s
 }
 
 func (t *Traffic) statesOf(habits []Habit, times Times) (all []state) {
 	for _, h := range habits {
-		seen := t.sightingsOf(h, habits)
-		s := state{Habit: h, processes: t.resumedBy(seen, times.Recovery), silence: t.now.Sub(t.healed)}
-		for i := range seen {
-			if s.last == nil || seen[i].to >= s.last.to {
-				s.last, s.silence = &seen[i], t.now.Sub(min(max(seen[i].to, t.healed), t.now))
-			}
-		}
-		if h.Missing && slices.ContainsFunc(seen, func(s sighting) bool { return !s.missing }) { // what it polled for has come
-			s.processes = h.Processes
-		}
-		all = append(all, s)
+		all = append(all, t.stateOf(h, habits, times))
 	}
 	return all
-}
-
-// sightingsOf adds those of the classes that may be the habit under another name.
-func (t *Traffic) sightingsOf(h Habit, habits []Habit) []sighting {
-	own := t.seen[h.Class]
-	all := slices.Clip(own)
-	for _, c := range t.classes() {
-		if c.resembles(h.Class) && t.standsIn(c, h, habits) {
-			all = append(all, t.seen[c]...)
-		}
-	}
-	if len(all) > len(own) {
-		sortByTime(all)
-	}
-	return all
-}
-
-// standsIn reports whether a class that resembles a habit can have taken its place. One that is no habit itself
-// must be new, or have become frequent, unless the run has never had the habit's own name.
-func (t *Traffic) standsIn(c Class, h Habit, habits []Habit) bool {
-	const frequent = 3
-	if i := slices.IndexFunc(habits, func(other Habit) bool { return other.Class == c }); i >= 0 {
-		return h.Personal && habits[i].Personal
-	}
-	seen := t.seen[c]
-	isFrequent := len(seen) >= frequent && seen[len(seen)-frequent].from > t.healed
-	return len(t.seen[h.Class]) == 0 || seen[0].from >= t.firstFault || isFrequent
-}
-
-// resembles allows for an id without a digit, and for writes that a program sends now alone and now in a multi.
-func (c Class) resembles(habit Class) bool {
-	isSingleWrite := func(c Class) bool { return c.Kind == Set || c.Kind == Create || c.Kind == Delete }
-	if c.Kind == Multi && isSingleWrite(habit) || habit.Kind == Multi && isSingleWrite(c) {
-		return true
-	}
-	return c.Kind == habit.Kind && differInOneName(c.Of, habit.Of)
-}
-
-// differInOneName reports whether two paths are equal but for one of their names.
-func differInOneName(a, b string) bool {
-	as, bs := strings.Split(a, "/"), strings.Split(b, "/")
-	if len(as) != len(bs) || len(as) < 2 {
-		return false
-	}
-	different := 0
-	for i := range as {
-		if as[i] != bs[i] {
-			different++
-		}
-	}
-	return different == 1
 }
 
 // resumedBy counts the processes whose sightings show that the faults have not ended them.
@@ -126,8 +87,9 @@ func (s state) limit(times Times) time.Duration {
 	return max(times.Patience, gapsToWait*time.Duration(s.Gap))
 }
 
-// isGone reports whether no process has the habit. A watch may be left over from work that has ended, so it is never gone.
-func (s state) isGone() bool { return s.processes == 0 && s.Kind != Watch }
+// isGone reports whether no process has the habit, or a dormant one has lost it. A watch may be left over from work that has
+// ended, so it is never gone.
+func (s state) isGone() bool { return s.inOne || s.processes == 0 && s.Kind != Watch }
 
 func (s state) hasStopped(times Times) bool { return s.isGone() && s.silence >= s.limit(times) }
 
@@ -176,9 +138,10 @@ func (r *Resumed) Shows(habits []Habit) bool {
 	return !slices.ContainsFunc(habits, func(h Habit) bool { return r.processes(h.Class) < h.Processes })
 }
 
-// Misses reports whether no process has a habit that has had the usual time to come back.
+// Misses reports whether no process has a habit that has had the usual time to come back. A kept lock has had it already.
 func (r *Resumed) Misses(habits []Habit) bool {
 	return slices.ContainsFunc(habits, func(h Habit) bool {
-		return h.Kind != Watch && r.processes(h.Class) == 0 && r.Watched > clock.Span(held.RejoinTime)+2*h.Gap
+		isOverdue := h.Kind == Release || r.Watched > clock.Span(held.RejoinTime)+2*h.Gap
+		return h.Kind != Watch && r.processes(h.Class) == 0 && isOverdue
 	})
 }

@@ -20,6 +20,7 @@ type sighting struct {
 	position uint64        // of the record that shows it, or its end
 	session  wire.SessionID
 	missing  bool // a read has found no node
+	inMulti  bool // a write was a part of a multi
 }
 
 func (s sighting) isHeld() bool { return s.to == clock.Never }
@@ -27,13 +28,17 @@ func (s sighting) isHeld() bool { return s.to == clock.Never }
 // Traffic is what the user's processes have done in a run, up to an instant.
 type Traffic struct {
 	index *held.Index
+	roles Roles
 	now   clock.Instant
 	// firstFault is when the faults began, and healed when the last of them ended.
 	firstFault, healed clock.Instant
 	declares           bool // some program has made a declaration
+	dialsOthers        bool // some program uses more than ZooKeeper
+	former             bool // see ObserveFormerly
 
 	seen   map[Class][]sighting // each in the order of time
 	shapes map[wire.Path]string
+	queues []*queue
 }
 
 // Roles has the role of each client, by its number. It may be nil.
@@ -41,7 +46,17 @@ type Roles map[int]string
 
 // Observe reads a history up to an instant, before which no program may have been told to stop.
 func Observe(log *history.Log, roles Roles, until clock.Instant) *Traffic {
-	t := &Traffic{index: held.Of(log), now: until, firstFault: clock.Never, seen: map[Class][]sighting{}, shapes: map[wire.Path]string{}}
+	return (&Traffic{now: until}).read(log, roles)
+}
+
+// ObserveFormerly is Observe for deciding how long a plan with the engine rule ShortPatience runs.
+func ObserveFormerly(log *history.Log, roles Roles, until clock.Instant) *Traffic {
+	return (&Traffic{now: until, former: true}).read(log, roles)
+}
+
+func (t *Traffic) read(log *history.Log, roles Roles) *Traffic {
+	t.index, t.roles, t.firstFault = held.Of(log), roles, clock.Never
+	t.seen, t.shapes = map[Class][]sighting{}, map[wire.Path]string{}
 	for i := range log.Ops {
 		t.addOp(&log.Ops[i])
 	}
@@ -50,7 +65,12 @@ func Observe(log *history.Log, roles Roles, until clock.Instant) *Traffic {
 	}
 	t.addNodes()
 	t.addWatches()
-	t.addLives(roles)
+	t.addLives()
+	if !t.former {
+		t.addMultis()
+		t.addReleases()
+		t.addQueues()
+	}
 	for _, all := range t.seen { //tidy:order-free sorts each value
 		sortByTime(all)
 	}
@@ -107,6 +127,8 @@ func (t *Traffic) addFact(f *history.Fact) {
 	switch f.Kind {
 	case factkind.AttemptSucceeded:
 		t.add(Class{Attempt, t.shapeOfName(f.Guest.Statement.Name)}, once)
+	case history.Dialed:
+		t.dialsOthers = t.dialsOthers || f.Client != 0 && f.Guest != nil && !f.Guest.ZooKeeper
 	case history.DeclaredLeader:
 		t.add(Class{Grant, t.shapeOfName(string(f.Path))}, once)
 	case history.FaultOn:
@@ -114,6 +136,19 @@ func (t *Traffic) addFact(f *history.Fact) {
 	case history.FaultOff, history.BackoffEnded, history.ClientStarted, history.Started:
 		if t.index.Healed == nil || f.At <= t.index.Healed.At { // a later start is the program's own doing
 			t.healed = f.At
+		}
+	}
+}
+
+var changeKinds = map[wire.EventType]Kind{wire.NodeCreated: Create, wire.NodeDataChanged: Set, wire.NodeDeleted: Delete}
+
+// addMultis counts each write of a multi as if it had been sent alone.
+func (t *Traffic) addMultis() {
+	for _, txn := range t.index.Transactions() {
+		for _, change := range txn.Changes {
+			if kind, isWrite := changeKinds[change.Guest.Event]; isWrite && txn.Op == wire.OpMulti {
+				t.add(Class{kind, t.shapeOf(change.Path)}, sighting{process: txn.Author, from: txn.At, to: txn.At, position: txn.Seq, inMulti: true})
+			}
 		}
 	}
 }
@@ -163,7 +198,7 @@ func (t *Traffic) addWatches() {
 }
 
 // addLives looks only at clients. Other rules say whether a server must be up.
-func (t *Traffic) addLives(roles Roles) {
+func (t *Traffic) addLives() {
 	for _, p := range t.index.Processes {
 		if p.Client <= 0 {
 			continue
@@ -177,21 +212,25 @@ func (t *Traffic) addLives(roles Roles) {
 		if wasToldToStop || wasRestarted {
 			end = nil
 		}
-		t.add(Class{Alive, roles[p.Client]}, t.heldUntil(s, end))
+		t.add(Class{Alive, t.roles[p.Client]}, t.heldUntil(s, end))
 	}
 }
 
-// shapeOf depends on the spelling alone, so that all runs agree on it.
+// Shape returns a path or a name as a class has it. It depends on the spelling alone, so that all runs agree on it.
+func Shape(path string) string {
+	names := strings.Split(path, "/")
+	for i, name := range names {
+		if strings.ContainsAny(name, "0123456789") {
+			names[i] = caveats.ShapeOfName(name)
+		}
+	}
+	return strings.Join(names, "/")
+}
+
 func (t *Traffic) shapeOf(path wire.Path) string {
 	shape, known := t.shapes[path]
 	if !known {
-		names := strings.Split(string(path), "/")
-		for i, name := range names {
-			if strings.ContainsAny(name, "0123456789") {
-				names[i] = caveats.ShapeOfName(name)
-			}
-		}
-		shape = strings.Join(names, "/")
+		shape = Shape(string(path))
 		t.shapes[path] = shape
 	}
 	return shape

@@ -63,7 +63,7 @@ func Decide(log *history.Log, out *outcome.Outcome, run Run) {
 	j := &judge{run: run}
 	j.collect(log, out)
 	j.findQuitters()
-	for _, e := range j.entries {
+	for _, e := range habitsLast(j.entries) {
 		j.rule(e)
 		e.afterStop = j.mayLackStopped(e)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/habits"
+	"github.com/zoobreak/zoobreak/checkers/silence"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
@@ -11,14 +12,28 @@ import (
 )
 
 // stalledAnyway covers a habit in a run with a finding about progress, which says more, and which the test may have accepted.
-// The checker of habits is the last of those, so their entries have their rulings.
+// Habits are ruled on last, so the other entries have their rulings.
 func (j *judge) stalledAnyway(e *entry) decision {
 	return harmless.onlyIf(e.Rule == habits.Rule && slices.ContainsFunc(j.entries, (*entry).reportsStall))
 }
 
-// reportsStall includes the doubt about a library's defect, which becomes a finding only later.
+// reportsStall includes the doubts about a library's defect and about a suspect, which become findings only later.
 func (e *entry) reportsStall() bool {
-	return e.kind == recorded.Progress && (e.ruling == recorded.Stands || e.ruling == recorded.Doubted && e.Defect != "")
+	isPending := e.ruling == recorded.Doubted && (e.Defect != "" || e.proven)
+	return e.kind == recorded.Progress && (e.ruling == recorded.Stands || isPending)
+}
+
+// habitsLast returns the entries in the order in which they are ruled on.
+func habitsLast(entries []*entry) []*entry {
+	var others, ofHabits []*entry
+	for _, e := range entries {
+		if e.Rule == habits.Rule {
+			ofHabits = append(ofHabits, e)
+		} else {
+			others = append(others, e)
+		}
+	}
+	return append(others, ofHabits...)
 }
 
 // stoppedHabit gives the finding a name of its own, by which a program that may give up a habit accepts it.
@@ -43,9 +58,20 @@ func reportsHabit(e recorded.Entry) bool {
 	return e.Rule == habits.Rule && isOpen(e)
 }
 
+var endsAnyway = row{name: "habit-ends-anyway", when: "by work that does not last without faults either"}
+
 // KeepHabits takes back the reports about habits, except those with one of the signatures. The others do not last until the same
 // instant without faults either.
 func KeepHabits(out *outcome.Outcome, signatures []string) {
-	endsAnyway := row{name: "habit-ends-anyway", when: "by work that does not last without faults either"}
 	endsAnyway.takeBack(out, func(e recorded.Entry) bool { return reportsHabit(e) && !slices.Contains(signatures, e.Signature) })
+}
+
+// HasCeasedCalls reports whether a run says that no call has followed a failed attempt.
+func HasCeasedCalls(out *outcome.Outcome) bool {
+	return slices.ContainsFunc(out.Ledger, func(e recorded.Entry) bool { return isOpen(e) && silence.IsCeased(e.Signature) })
+}
+
+// ExcuseFiniteCalls takes that back for the signatures of calls that come to an end without faults too.
+func ExcuseFiniteCalls(out *outcome.Outcome, signatures []string) {
+	endsAnyway.takeBack(out, func(e recorded.Entry) bool { return isOpen(e) && slices.Contains(signatures, e.Signature) })
 }

@@ -14,26 +14,29 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/logline"
 )
 
 // A service that logs one error for each refused request works at the pace of its load. One that retries without a pause
-// speeds up because it fails. Both repeat an error, so only the second is a storm, and it takes evidence.
+// speeds up because it fails. Both repeat an error, so only the second is a storm, and it takes evidence. A loop that sleeps
+// between its tries is correct, however short the sleep is.
 
 const (
 	// spinRate is the lines a second from which a loop has no pause worth the name.
 	spinRate = 400
+	// pacedRate is the most rounds a second of a loop that sleeps for 10 ms.
+	pacedRate = 101
 	// A process is steadily busy if it has a success in half of the slots of one second. A burst at its start is not.
 	paceSlots = 15
 	paceSlot  = time.Second / paceSlots
 )
 
 var (
-	saysRetry = regexp.MustCompile(`(?i)\bretrying|\bwill retry|\bretry(ing)? (in |#?\d)|\btrying again|\bwill try again|\breconnecting|\b(attempt|try|retries)[ =:#]+\d`)
 	// saysUnreachable matches what the system reports if a call finds no server.
 	saysUnreachable = regexp.MustCompile(`(?i)connection (refused|reset)|no such host|no route to host|is unreachable|broken pipe|not known|name resolution`)
 )
 
-// decideStorms warns of each repeated error that shows a retry, and excuses the others.
+// decideStorms warns of each repeated error that shows a retry without a pause, and excuses the others.
 func (j *judge) decideStorms(book ledger) {
 	if j.Index == nil {
 		return
@@ -41,14 +44,14 @@ func (j *judge) decideStorms(book ledger) {
 	for _, x := range j.End.RepeatedErrors {
 		s := j.stormOf(x)
 		f := outcome.Finding{Checker: strictChecker, Rule: string(warnings.RetryStorm), Signature: warnings.Signature(s.warning())}
-		if s.isRetry() || j.reliesOn(s, f) {
+		if s.isRetry() && !s.isPaced() || j.reliesOn(s, f) {
 			book.out.Warn(s.warning())
 			continue
 		}
 		e := &entry{Finding: f, kind: recorded.OwnCheck, process: x.Process, at: x.Noticed, decision: harmless}
 		e.excuse = recorded.Excused{
 			Name: "no-retry", Count: 1, One: "error that was logged many times a second", Many: "errors that were logged many times a second",
-			When: "with no sign of a retry",
+			When: "with no sign of a retry without a pause",
 		}
 		book.enter(e, j.run.Seed)
 	}
@@ -67,6 +70,7 @@ func onlyAnswers(x recorded.RepeatedError) bool { return x.Process < 0 && 2*x.Pr
 type storm struct {
 	recorded.RepeatedError
 	repeatsCall bool            // one call has failed in most rounds
+	backToBack  int             // how many of its failed requests were followed by the next at once
 	successes   []clock.Instant // that show its usual pace, in order
 	faults      []held.Fault
 	end         clock.Instant // until when it is known to have run
@@ -101,7 +105,21 @@ func (j *judge) stormOf(x recorded.RepeatedError) storm {
 		}
 	}
 	slices.Sort(s.successes)
+	s.backToBack = j.backToBack(x)
 	return s
+}
+
+func (j *judge) backToBack(x recorded.RepeatedError) (n int) {
+	requests := j.Requests(x.Process, 0, held.Endless)
+	for i := 1; i < len(requests); i++ {
+		failed, next := requests[i-1], requests[i]
+		isInStorm := failed.Status == history.Fail && x.Since <= failed.CallAt && failed.CallAt <= x.Noticed
+		isRepeat := next.Name == failed.Name && next.Path == failed.Path
+		if pause := next.CallAt.Sub(failed.ReturnAt); isInStorm && isRepeat && 0 <= pause && pause <= held.StormGap {
+			n++
+		}
+	}
+	return n
 }
 
 func (j *judge) repeatsErrorAt(process int, at clock.Instant) bool {
@@ -134,12 +152,17 @@ func (s storm) isRetry() bool {
 	if 2*s.Prompted >= s.Rounds || s.isAsBusyWhenItWorks() {
 		return false
 	}
-	if saysRetry.MatchString(s.Message) || s.rate() >= spinRate {
+	if logline.SaysRetry(s.Message) || s.rate() >= spinRate {
 		return true
 	}
 	hasCalled := s.repeatsCall || frames.ParseError(s.Message).QuotesConnectionError() || saysUnreachable.MatchString(s.Message)
 	// If faults have left it no time to work, its usual pace is not known.
 	return hasCalled && (!s.meetsFault(s.Since, s.Noticed) || slices.ContainsFunc(s.successes, s.beginsCalmSecond))
+}
+
+// isPaced reports whether the rounds leave time for a sleep, which no slow request explains.
+func (s storm) isPaced() bool {
+	return float64(s.Rounds) <= pacedRate*s.Noticed.Sub(s.Since).Seconds() && 2*s.backToBack < s.Rounds
 }
 
 // rate returns the lines a second.

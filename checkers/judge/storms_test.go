@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"testing"
 	"time"
 
@@ -23,7 +24,7 @@ func (s *story) repeats(name string, status history.Status, from, until int, eve
 }
 
 func TestAStormNeedsASignOfARetry(t *testing.T) {
-	const pace, refused, lost = 20 * time.Millisecond, "request failed: not the leader", "request failed: zk: connection closed"
+	const pace, refused, lost = 5 * time.Millisecond, "request failed: not the leader", "request failed: zk: connection closed"
 	inOutage := func(every time.Duration) *story {
 		return newStory().reconnects(1).repeats("getData", history.OK, 66, 70, every)
 	}
@@ -32,15 +33,17 @@ func TestAStormNeedsASignOfARetry(t *testing.T) {
 		name, message   string
 		run             *story
 		lines, prompted int
+		rounds          int
 		isStorm         bool
 	}{
 		{name: "only the line", message: refused, run: inOutage(time.Second)},
 		{name: "it says so", message: "it failed; retrying", run: inOutage(time.Second), isStorm: true},
+		{name: "it sleeps for 10 ms", message: "it failed; retrying", run: inOutage(time.Second), rounds: 300},
 		{name: "no pause", message: refused, run: inOutage(time.Second), lines: 9000, isStorm: true},
 		{name: "faster when it fails", message: lost, run: inOutage(time.Second), isStorm: true},
 		{name: "as fast when it works", message: lost, run: inOutage(pace)},
 		{name: "its load asks for a missing node", message: lost, run: inOutage(time.Second).repeats("exists", history.Fail, 70, 72, pace)},
-		{name: "its callers set the pace", message: lost, run: inOutage(time.Second), prompted: 140},
+		{name: "its callers set the pace", message: lost, run: inOutage(time.Second), prompted: 560},
 		{name: "it never had time to work", message: lost, run: emptyStory().suffers("cut").at(70)},
 		{name: "one request is refused", message: refused, run: refusing(), isStorm: true},
 		{name: "each refusal follows a read", message: refused, run: refusing().repeats("getData", history.OK, 10, 14, pace), isStorm: true},
@@ -49,7 +52,7 @@ func TestAStormNeedsASignOfARetry(t *testing.T) {
 		const second = clock.Instant(time.Second)
 		c.run.log.End.RepeatedErrors = []recorded.RepeatedError{{
 			Process: 1, Shape: "it failed", Message: c.message, Since: 10 * second, Noticed: 13 * second, Until: 14 * second,
-			Lines: max(c.lines, 151), Rounds: 150, Prompted: c.prompted,
+			Lines: max(c.lines, 601), Rounds: cmp.Or(c.rounds, 600), Prompted: c.prompted,
 		}}
 		out := c.run.decide(Run{})
 		_, found := out.Find("retry-storm: it failed")

@@ -10,12 +10,6 @@ import (
 // These rows apply to a whole check, before its findings become entries. What they withhold is no violation, or leaves the
 // check undecided, so none of them makes a run with a violation pass.
 
-// NeverWorked leaves a failing check undecided, because the call that fails has not succeeded in the whole run.
-func NeverWorked(c outcome.Check, reason string) outcome.Check {
-	c.Verdict, c.Findings, c.Reason = outcome.Unknown, []outcome.Finding{}, reason
-	return c
-}
-
 // Unpromised counts as threats what ZooKeeper never promised, such as a fresh read after a sync. Whether that does harm is for
 // the scenario's checkers to say.
 func Unpromised(c outcome.Check) outcome.Check {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -36,6 +37,14 @@ func TestRecovery(t *testing.T) {
 		s.census(false)
 		s.finds(t)
 	}
+}
+
+func TestAClientThatFailsToConnectGetsThePatience(t *testing.T) {
+	s := repeat(time.Second, func(s *script) { s.dial(1, "timeout") })
+	require.Equal(t, []int{1}, programs.Reconnecting(s.log.Sorted(), clock.Instant(end), time.Hour))
+	require.Empty(t, programs.Reconnecting(s.log.Sorted(), clock.Instant(end), time.Second))
+	s.connect(1, 3)
+	require.Empty(t, programs.Reconnecting(s.log.Sorted(), clock.Instant(end), time.Hour))
 }
 
 func TestNoClientIsBlamedWhileTheServiceIsDown(t *testing.T) {

@@ -3,6 +3,7 @@ package programs
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
@@ -92,6 +93,25 @@ func failedAttempts(g *held.Process, requests []*history.Op, from, to uint64) (a
 	}
 	slices.SortFunc(all, func(a, b attempt) int { return cmp.Compare(a.position, b.position) })
 	return all
+}
+
+// Reconnecting returns the running clients whose attempts to connect have all failed since the service has been back, until that
+// has lasted for the patience. It leaves out one that dials without a pause, which is a finding already. The history must be sorted.
+func Reconnecting(l *history.Log, now clock.Instant, patience time.Duration) (clients []int) {
+	atMoment(l, now, func(m *moment) {
+		if m.calm == clock.Never || now.Sub(m.calm) >= patience {
+			return
+		}
+		for _, g := range m.Processes {
+			a := m.activityOf(g, m.calm, now)
+			failed := failedAttempts(&held.Process{Dials: a.dials}, a.requests, 0, checkers.Endless)
+			isFailing := len(failed) > 0 && failed[len(failed)-1].at.Sub(m.calm) >= held.RejoinTime
+			if isFailing && m.IsRunning(g.Client, checkers.Endless) && !a.dialsWildly(held.StormTime) {
+				clients = append(clients, g.Client)
+			}
+		}
+	})
+	return clients
 }
 
 func checkRecovery(r *checkers.Result, g *held.Process, up *history.Op, failed []attempt) {

@@ -98,9 +98,11 @@ func latestSeries(log *history.Log) map[int]map[string]series {
 	return all
 }
 
-// Patience is how long after an outage a client may take to find its service again. A library that doubles its pauses may
-// sleep for twice as long as the outage has lasted.
-func Patience(w *recorded.Wait, outage time.Duration) time.Duration { return w.Converge + 2*outage }
+// Patience is how long after an outage a program may take to reconnect, to repeat an attempt, or to take up a habit. It may rest
+// for a fixed time, and a library that doubles its pauses may sleep for twice as long as the outage has lasted.
+func Patience(w *recorded.Wait, outage time.Duration) time.Duration {
+	return max(w.Backoff, w.Converge+2*outage)
+}
 
 // nextLookAtAttempts keeps the programs running until they have made calls after the recovery. While a call keeps failing,
 // they run until no fault can excuse that any more.

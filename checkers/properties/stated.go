@@ -11,7 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
@@ -47,24 +46,6 @@ func statedConditions(log *history.Log, end *history.Fact) []*condition {
 		}
 	}
 	return s.all
-}
-
-// Relapses returns a finding for each stated condition that has passed, and has then been false for longer than a passing
-// relapse, up to a later fact until which all programs have run on.
-func Relapses(log *history.Log, until *history.Fact) (all []outcome.Finding) {
-	awaited := endOfWait(log)
-	if awaited == nil {
-		return nil
-	}
-	passedAt, end := endOfConditions(log, awaited).At, &history.Fact{Seq: until.Seq, At: until.At, Guest: awaited.Guest}
-	for _, c := range statedConditions(log, end) {
-		if isLate := c.broken && !c.ended && c.brokeAt > passedAt; isLate && end.At.Sub(c.brokeAt) > end.Guest.Wait.Stay {
-			f := c.finding
-			f.Checker, f.Message, f.Evidence = eventually, c.describe(end), append(f.Evidence, until.Seq)
-			all = append(all, f)
-		}
-	}
-	return all
 }
 
 func endsProgram(f *history.Fact) bool {

@@ -4,12 +4,15 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
+	"time"
 
 	"github.com/zoobreak/zoobreak/checkers/defects"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/logline"
 )
 
 // loggedMistake is a programming error in the output of a process.
@@ -58,15 +61,33 @@ func loggedMistakes(log *history.Log) (all []loggedMistake) {
 	})
 }
 
-// LoggedErrors warns of the programming errors that processes first log after a fault, and survive. A run without faults must
-// still confirm that: see WithoutUsualErrors.
+// recordTime is how long a process may take to print one error, with its heading and its trace.
+const recordTime = 2 * time.Millisecond
+
+// isRetried reports whether the process has announced a retry with each occurrence, and has got over the error after the faults.
+func (m loggedMistake) isRetried(log *history.Log) bool {
+	healed := held.Of(log).Healed
+	for _, o := range append([]loggedMistake{m}, m.repeats...) {
+		announces := func(op history.Op) bool {
+			isNear := op.Kind == history.Note && op.Client == o.line.Client && op.CallAt.Sub(o.line.CallAt).Abs() <= recordTime
+			return isNear && !strings.HasPrefix(op.Name, " ") && logline.SaysRetry(op.Name) // an indented line quotes the source
+		}
+		if healed != nil && o.line.CallAt.Sub(healed.At) > held.RestTime || !slices.ContainsFunc(log.Ops, announces) {
+			return false
+		}
+	}
+	return true
+}
+
+// LoggedErrors warns of the programming errors that processes first log after a fault, survive, and do not retry. A run without
+// faults must still confirm that: see WithoutUsualErrors.
 func LoggedErrors(log *history.Log) (all []history.Warning) {
 	first := slices.IndexFunc(log.Facts, func(f history.Fact) bool { return f.Kind == history.FaultOn })
 	if first < 0 {
 		return nil
 	}
 	for _, m := range loggedMistakes(log) {
-		if m.line.Call < log.Facts[first].Seq || endsSomething(log, m) {
+		if m.line.Call < log.Facts[first].Seq || endsSomething(log, m) || m.isRetried(log) {
 			continue
 		}
 		all = append(all, m.warning(log))

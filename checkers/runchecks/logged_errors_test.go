@@ -2,9 +2,11 @@ package runchecks
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 )
 
@@ -35,4 +37,19 @@ func TestALoggedErrorIsToldOnlyIfItNeedsAFault(t *testing.T) {
 	require.Len(t, WithoutUsualErrors(warnings, logging(nil, nil)), 1)
 	require.Empty(t, WithoutUsualErrors(warnings, logging(trace, nil)))
 	require.Empty(t, LoggedErrors(logging(trace, trace)))
+}
+
+func TestALoggedErrorThatIsRetriedIsHandled(t *testing.T) {
+	trace := func(heading string) []string {
+		return []string{heading, "Traceback (most recent call last):", `  File "app.py", line 7, in sync`, "    retrying(leaders[0])", "IndexError: empty"}
+	}
+	require.Len(t, LoggedErrors(logging(nil, trace("ERROR the sync failed"))), 1)
+	retried := logging(nil, trace("ERROR the sync failed; retrying"))
+	require.Empty(t, LoggedErrors(retried))
+
+	retried.Fact(history.Fact{Kind: history.Healed})
+	for _, line := range trace("ERROR the sync failed; retrying") {
+		retried.Call(clock.Instant(time.Minute), history.Op{Client: 1, Kind: history.Note, Name: line})
+	}
+	require.Len(t, LoggedErrors(retried), 1, "it goes on long after the faults")
 }

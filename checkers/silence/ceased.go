@@ -9,10 +9,14 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
 // leastRepeats is how many successful calls, or turns at a lock, show that a program repeats them.
 const leastRepeats = 2
+
+const ceasedShape = "no call follows a failure"
 
 // ceases returns the lull of a series whose last call has failed, if more were due. All has the series of the same name.
 func (m moment) ceases(s *series, all []*series) []lull {
@@ -24,18 +28,44 @@ func (m moment) ceases(s *series, all []*series) []lull {
 	if !m.moreWereDue(s, peers) || m.mayHaveLostRole(s, all) {
 		return nil
 	}
-	text := fmt.Sprintf("%q failed for %s at %s: %s", s.name, m.HostName(s.process), failed.At, oneLine(failed.Guest.Error))
 	if s.exit == nil {
-		x := s.suspect("no call follows a failure", "Calls cease after a failure", failed.Seq)
-		x.Innocent, x.Message = "the end of its work, or a long backoff", fmt.Sprintf("%s; no such call has followed by %s", text, m.now)
-		return []lull{{x, failed.At, max(m.dueAt(failed.At), failed.At.Add(2*s.longestPause()))}}
+		return []lull{{m.ceased(s), failed.At, max(m.dueAt(failed.At), failed.At.Add(2*s.longestPause()))}}
 	}
 	if s.exit.At.Sub(failed.At) > held.Recently || isExplained(m.Index, s.exit) {
 		return nil
 	}
 	x := s.suspect(returnsShape, returnsHeadline, failed.Seq, s.exit.Seq)
-	x.Innocent, x.Message = returnsInnocent, fmt.Sprintf("%s; the program returned at %s, although others go on with that call", text, s.exit.At)
+	x.Innocent, x.Message = returnsInnocent, fmt.Sprintf("%s; the program returned at %s, although others go on with that call", m.lastFailure(s), s.exit.At)
 	return []lull{{x, failed.At, s.exit.At.Add(m.wait.Stay)}}
+}
+
+// ceased returns the suspect of a running process whose last call has failed.
+func (m moment) ceased(s *series) Suspect {
+	x := s.suspect(ceasedShape, "Calls cease after a failure", s.last().Seq)
+	x.Innocent, x.Message = "the end of its work, or a long backoff", fmt.Sprintf("%s; no such call has followed by %s", m.lastFailure(s), m.now)
+	return x
+}
+
+func (m moment) lastFailure(s *series) string {
+	return fmt.Sprintf("%q failed for %s at %s: %s", s.name, m.HostName(s.process), s.last().At, oneLine(s.last().Guest.Error))
+}
+
+// IsCeased reports whether a signature is that of calls which cease after a failure.
+func IsCeased(signature string) bool {
+	return strings.HasPrefix(signature, signatureOf(string(recorded.Attempt), "")) && strings.HasSuffix(signature, outcome.Finer+ceasedShape)
+}
+
+// FiniteCalls returns those signatures for the attempts that were repeated, and that every process has ceased before a fact.
+// In a run without faults, their work has come to its end.
+func FiniteCalls(log *history.Log, until *history.Fact) (signatures []string) {
+	byName, names := seriesOf(&history.Log{Facts: log.Facts[:slices.IndexFunc(log.Facts, func(f history.Fact) bool { return f.Seq == until.Seq })]})
+	for _, name := range names {
+		isRepeated := slices.ContainsFunc(byName[name], func(s *series) bool { return len(s.ended) >= leastRepeats })
+		if isRepeated && !slices.ContainsFunc(byName[name], func(s *series) bool { return !s.isOver(until.At) }) {
+			signatures = append(signatures, signatureOf(string(recorded.Attempt), name+outcome.Finer+ceasedShape))
+		}
+	}
+	return signatures
 }
 
 // moreWereDue reports whether the work of a series is endless, as far as the run shows. It is not if a peer has stopped after a

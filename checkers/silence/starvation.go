@@ -54,14 +54,20 @@ func keptLocks(x *held.Index, now clock.Instant, patience time.Duration) (all []
 		if now.Sub(since) <= usual {
 			continue
 		}
-		s := newSuspect(programs.LockGranted, "the holder never releases it", h.Client, h.Evidence, w.Seq)
-		s.Headline, s.Innocent = "Holder starves its waiters", "a holder that is meant to keep the lock"
-		s.Quote = "Once the faults are over, a lock that is taken in turns is released for its waiters."
-		s.Message = fmt.Sprintf("%s has held %s since %s, and still does at %s, while %s waits for it; its %d undisturbed turns took at most %s",
-			x.HostName(h.Client), h.Name, h.At, now, x.HostName(w.Client), turns, longest.Round(time.Millisecond))
+		s := starves(x, h, w, now)
+		s.Message += fmt.Sprintf("; its %d undisturbed turns took at most %s", turns, longest.Round(time.Millisecond))
 		all = append(all, lull{s, since, max(since, x.Healed.At).Add(patience + 2*longest)})
 	}
 	return all
+}
+
+func starves(x *held.Index, h *held.Hold, w *held.Wait, now clock.Instant) Suspect {
+	s := newSuspect(programs.LockGranted, "the holder never releases it", h.Client, h.Evidence, w.Seq)
+	s.Headline, s.Innocent = "Holder starves its waiters", "a holder that is meant to keep the lock"
+	s.Quote = "Once the faults are over, a lock that is taken in turns is released for its waiters."
+	s.Message = fmt.Sprintf("%s has held %s since %s, and still does at %s, while %s waits for it",
+		x.HostName(h.Client), h.Name, h.At, now, x.HostName(w.Client))
+	return s
 }
 
 // usualTurns counts the holds of a lock that their programs released while no fault lasted, and returns the longest.

@@ -22,8 +22,8 @@ type Suspect struct {
 	Sent     int    // of a program that has returned: as in Finish
 }
 
-// Suspects returns those of a run that has reached its end, one for each signature.
-func Suspects(log *history.Log) (all []Suspect) {
+// Suspects returns those of a run that has reached its end, one for each signature. Checks are those of that run.
+func Suspects(log *history.Log, set properties.Set, checks []outcome.Check) (all []Suspect) {
 	x := held.Of(log)
 	found := slices.Concat(returnsAfterErrors(x), nestedOverlaps(x))
 	for i := range x.Facts {
@@ -34,7 +34,8 @@ func Suspects(log *history.Log) (all []Suspect) {
 		case f.Kind == factkind.TurnAwaited:
 			found = append(found, starvedWaiters(held.Of(x.Before(i)), f)...)
 		case f.Kind == factkind.HabitsAwaited:
-			for _, relapse := range properties.Relapses(log, f) {
+			found = append(found, behindHabits(x, i, checks)...)
+			for _, relapse := range set.Relapses(log, f) {
 				found = append(found, Suspect{Finding: relapse, Kind: recorded.Progress, Innocent: "work that began after the condition had held"})
 			}
 		}

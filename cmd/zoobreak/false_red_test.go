@@ -33,17 +33,16 @@ print("zoobreak: leading /shard")
 time.sleep(1000)
 `
 
-// refusing reads a node that is missing for 4 s. It does so 20 times a second, either always or only while that fails.
+// refusing reads a node that is missing for 4 s. After a failure it sleeps for 50 ms, or tries again at once.
 const refusing = onKazoo + `
-for request in range(120):
-    if request == 80:
-        zk.create("/stock")
+until = time.monotonic() + 4
+while time.monotonic() < until:
     try:
         zk.get("/stock")
-        time.sleep(0.05 if mode == "correct" else 1)
     except NoNodeError:
-        print(f"ERROR request {request} failed: nothing in stock")
-        time.sleep(0.05)
+        print("ERROR the request failed: nothing in stock; retrying")
+        if mode == "correct":
+            time.sleep(0.05)
 `
 
 const scheduling = onKazoo + `

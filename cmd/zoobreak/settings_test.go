@@ -219,7 +219,7 @@ func TestAStormOfAStrictHuntReplaysWithoutThatSetting(t *testing.T) {
 	if !netns.Enter(t) {
 		return
 	}
-	const storm = `for i in $(seq 200); do echo "ERROR connection refused" >&2; sleep 0.02; done; echo zoobreak: always ok true`
+	const storm = `for i in $(seq 500); do echo "ERROR connection refused" >&2; sleep 0.007; done; echo zoobreak: always ok true`
 	dir, zoobreak := programsIn(t, map[string]string{"storm.sh": storm})
 	run := func(args ...string) result {
 		return zoobreak(append(args, "--clients=1", "--no-faults", "--finish", "--", "sh", "storm.sh")...)

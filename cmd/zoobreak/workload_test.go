@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -87,6 +88,14 @@ workload: {kind: jobs, clients: 1, interval: 500ms, commands: {submit: redis-cli
 	assert.Zero(t, r.code, r.out+r.err)
 	r = runFile(system("[ $job = 1003 ] ||"), "--seed", "1")
 	assert.Contains(t, r.out, "1 accepted job is never done, rule QUEUE-lost")
+
+	r = runFile(system("sleep 9999;"), "--seed", "1")
+	assert.Equal(t, 2, r.code, "a worker that declares no job in any run may be a mistake of the test: %s", r.out+r.err)
+	const hangsInOneRunOfFour = `[ -n "$warm" ] || [ $(od -An -N1 -tu1 /dev/urandom) -ge 64 ] || sleep 9999; warm=1;`
+	for seed := 1; seed <= 12 && r.code != 1; seed++ {
+		r = runFile(system(hangsInOneRunOfFour), "--seed", strconv.Itoa(seed))
+	}
+	assert.Contains(t, r.out, "rule service-recovers")
 }
 
 // slowQueue is correct, but draining it takes longer than its settle time.

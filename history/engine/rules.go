@@ -128,6 +128,9 @@ type Rules struct {
 	SilenceUnawaited bool
 	// WaitsOnlyIfStrict makes those waits only in a test with strict=2.
 	WaitsOnlyIfStrict bool
+	// ShortPatience gives attempts, reconnects and the habits of a busy program less time than a long backoff takes. A run waits
+	// neither for a habit that a similar path has replaced, nor for one silent process, nor for a condition that has relapsed.
+	ShortPatience bool
 
 	// The ready workloads.
 	CloseErrorsIgnored   bool // a storage engine whose Close has failed is opened again in the same process

@@ -114,6 +114,7 @@ func For(engine int) Rules {
 
 		SilenceUnawaited:  until(12),
 		WaitsOnlyIfStrict: until(13),
+		ShortPatience:     until(13),
 
 		LaxCallsAndCompose:  until(8),
 		DoubtedStatusesFail: until(9),

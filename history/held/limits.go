@@ -55,6 +55,8 @@ const (
 	StormGap = 500 * time.Microsecond
 	// StormTime is how long requests or dials without a pause must go on. A burst after a reconnect is shorter.
 	StormTime = 3 * time.Second
+	// LongBackoff exceeds a pause of five minutes. A program may rest for so long after an error, before its work counts as stopped.
+	LongBackoff = 330 * time.Second
 	// RestTime is for how long a suspicious client is watched: RejoinTime, and then enough for five slow attempts.
 	RestTime = 20 * time.Second
 )

@@ -157,6 +157,8 @@ type Check struct {
 	// Measured is what has no right or wrong by itself, by what it counts: how old reads were, in milliseconds.
 	Measured map[string]Spread `json:"measured,omitempty"`
 	Reason   string            `json:"reason,omitempty"` // why Unknown or Vacuous
+	// NeverWorked is set if the check fails at a call of the workload that has not succeeded in the whole run. It says which.
+	NeverWorked string `json:"never_worked,omitempty"`
 	// Properties are the user's that the checker has judged. They are stored in Outcome.Recipes.
 	Properties []recorded.Property `json:"-"`
 	// Excused counts the contradictions that are no findings, with an example of each kind.

@@ -42,6 +42,8 @@ type Wait struct {
 	Converge time.Duration `json:"converge"` // in which a condition must then come to hold
 	Stay     time.Duration `json:"stay"`     // for which it must go on holding
 	Recovery time.Duration `json:"recovery"` // after each fault, in which no deadline's clock runs
+	// Backoff is for how long a program may rest after an error, however short the outage was. Before engine 14 it is 0.
+	Backoff time.Duration `json:"backoff,omitempty"`
 	// Decided, if set, is when all properties were decided. The run has then waited on for calls that were open or had ceased.
 	Decided clock.Instant `json:"decided,omitempty"`
 	// SparesEndings is in the stored histories of engines 11 to 13. It has no effect.

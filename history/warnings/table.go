@@ -13,7 +13,7 @@ var findings = []Row{
 	},
 	{
 		Kind: HabitStopped, Result: Finding, OfProgram: true, Title: "Habit stopped for good",
-		Meaning: "Something that the programs keep doing or holding without faults did not come back after the faults, in any process.",
+		Meaning: "Something that the programs keep doing or holding without faults did not come back after the faults.",
 		Remedy:  "Take it up again after an error, or accept the habit by its name if it may stop.",
 	},
 	{
@@ -23,7 +23,7 @@ var findings = []Row{
 	},
 	{
 		Kind: LoggedError, Result: Finding, OfProgram: true, Title: "Programming error in the log",
-		Meaning: "Only with faults, a process logged a programming error, such as a null dereference, and went on.",
+		Meaning: "Only with faults, a process logged a programming error, such as a null dereference, and went on without saying that it retries.",
 		Remedy:  "Fix it, because the interrupted code may have left its work undone.",
 	},
 	{
@@ -38,7 +38,7 @@ var findings = []Row{
 	},
 	{
 		Kind: RetryStorm, Result: Finding, OfProgram: true, Title: "Retries without a pause",
-		Meaning: "A process logged one error many times a second, and its calls or its words show that it was retrying.",
+		Meaning: "A process logged one error many times a second, and its calls or its words show that it was retrying without a pause.",
 		Remedy:  "Wait longer after each failure.",
 	},
 	{

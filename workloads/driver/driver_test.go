@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/checkers/optional"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/clock/kernel"
@@ -186,6 +187,11 @@ func (w *world) verdict(t *testing.T) (broken []string, undecided string) {
 		l := w.Log.Sorted()
 		l.End = &history.End{}
 		c := checker.Check(l)
+		if c.NeverWorked != "" { // no other run shows that the call can work
+			out := &outcome.Outcome{Checks: []outcome.Check{c}}
+			judge.BlameWorkload(out)
+			c = out.Checks[0]
+		}
 		for _, f := range c.Findings {
 			broken = append(broken, strings.TrimSuffix(f.Rule+": "+f.Headline, ": "))
 		}

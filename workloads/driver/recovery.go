@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/opname"
@@ -14,7 +13,7 @@ import (
 )
 
 // Recovery wraps the check that the service recovers. If the final calls fail at one that has never succeeded in the
-// run, the mistake may as well be the driver's, and the run is undecided.
+// run, the mistake may as well be the driver's. The check says so, and control runs decide.
 func Recovery(c checkers.Checker) checkers.Checker { return recovery{c} }
 
 type recovery struct{ checkers.Checker }
@@ -27,8 +26,8 @@ func (r recovery) Check(l *history.Log) outcome.Check {
 		return c
 	}
 	if op := lastFailure(runchecks.UntilGivenUp(l)); op != nil && !everWorked(l, op) {
-		return judge.NeverWorked(c, fmt.Sprintf("the workload's %s never succeeded, so its driver or command may be wrong; the last error was: %s",
-			callName(op), cmp.Or(op.Error, "it did not return")))
+		c.NeverWorked = fmt.Sprintf("the workload's %s never succeeded, so its driver or command may be wrong; the last error was: %s",
+			callName(op), cmp.Or(op.Error, "it did not return"))
 	}
 	return c
 }

@@ -9,40 +9,66 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/trial"
+	"github.com/zoobreak/zoobreak/scenarios"
 )
 
 // A plan lists the habits of another run, which was shorter, had other timing and maybe more clients, and may be of an earlier
-// version of the program. So a habit counts as stopped only if the same plan without its faults has it until the same instant.
+// version of the program. So a habit counts as stopped only if the same plan without its faults has it until the same instant,
+// also when its clients are out of step.
 
 // habitsGrain rounds that instant up, so that the plans of one shrinking share their control run.
 const habitsGrain = 2 * time.Minute
 
 func controlHabits(r *Runner, m made) (trial.Result, error) {
 	out := m.Result.Outcome
-	if out == nil || m.Saved != nil || len(judge.StoppedHabits(out)) == 0 {
+	if out == nil || m.Saved != nil || len(judge.StoppedHabits(out)) == 0 && !judge.HasCeasedCalls(out) {
 		return m.Result, nil
 	}
 	plan, err := r.withoutFaults(m.Trial)
 	if err != nil || plan == nil {
 		return m.Result, err
 	}
+	awaited := plan.Habits
 	plan.Habits = &habits.Wait{LearnUntil: clock.Span(time.Duration(out.VirtualNS).Truncate(habitsGrain) + habitsGrain)}
 	control, err := r.Run(m.Of.Trial(trial.Habits, plan, trial.Observation|trial.Sample))
 	if err != nil {
 		return m.Result, err
 	}
-	var lasting []string
-	for _, h := range control.Observed.Habits {
-		lasting = append(lasting, h.Signature())
+	judge.ExcuseFiniteCalls(out, control.Observed.FiniteCalls)
+	if awaited != nil {
+		judge.KeepHabits(out, habits.Confirmed(awaited.For, control.Observed.Habits))
+		if err := controlRivals(r, m, *plan, awaited.For); err != nil {
+			return m.Result, err
+		}
 	}
-	judge.KeepHabits(out, lasting)
 	m.noteFailure(plan, control.Outcome)
 	if !control.Observed.Complete {
 		out.Warn(history.Warning{
 			Kind: warnings.RunUndecided, Subject: habits.CheckerName,
-			Message: "a habit seems to have stopped, but the run without faults that must confirm that did not reach its end",
+			Message: "some work seems to have stopped, but the run without faults that must confirm that did not reach its end",
 			Remedy:  "run the test without faults and with a duration of ten minutes, to see what ends it",
 		})
 	}
 	return m.Result, nil
+}
+
+// controlRivals repeats a control run with staggered starts. Those runs show only habits: a test may rely on its clients starting
+// together, so what else goes wrong in them is no evidence.
+func controlRivals(r *Runner, m made, plan scenarios.Plan, awaited []habits.Habit) error {
+	out := m.Result.Outcome
+	plan.Root = nil // a shared start-up has started the clients
+	for _, wait := range plan.Habits.Staggered(awaited, judge.StoppedHabits(out), plan.Clients-len(plan.Idle)) {
+		if len(judge.StoppedHabits(out)) == 0 {
+			break
+		}
+		plan.Habits = &wait
+		control, err := r.Run(m.Of.Trial(trial.Habits, &plan, trial.Observation|trial.Sample))
+		if err != nil {
+			return err
+		}
+		if control.Observed.Complete {
+			judge.KeepHabits(out, habits.Confirmed(awaited, control.Observed.Habits))
+		}
+	}
+	return nil
 }

@@ -31,6 +31,7 @@ func init() { // they call Run, which reads the list
 		{trial.Controls, controlLimits},
 		{trial.Controls, controlPanics},
 		{trial.Controls, controlStops},
+		{trial.Controls, controlWorkload},
 		{trial.Controls, controlHabits},
 		{trial.Controls, controlReturns},
 		{trial.Controls, controlStalls},

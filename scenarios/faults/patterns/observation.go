@@ -22,6 +22,8 @@ type Observation struct {
 	Exits      []clock.Span `json:"exits,omitempty"`      // when programs ended by themselves
 	// Finishes are the exits that have left a view or a registration declared.
 	Finishes []silence.Finish `json:"finishes,omitempty"`
+	// FiniteCalls has the signatures of the attempts that have come to an end in a run that shows the habits.
+	FiniteCalls []string `json:"finite_calls,omitempty"`
 	// LongestLimit is that of the deadlines which hold during faults, or 0.
 	LongestLimit clock.Span `json:"longest_limit,omitempty"`
 

@@ -42,7 +42,7 @@ func (w *world) stopUnneeded(needed func(*history.Log, clock.Instant) []int) {
 	}
 	var spared []int
 	if w.awaitsProgress() {
-		spared = needed(w.look().sorted, w.now())
+		spared = append(needed(w.look().sorted, w.now()), w.reconnecting()...)
 	}
 	for _, f := range w.deployment.LeakedConnections(w.now()) {
 		spared = append(spared, f.Client)
@@ -147,6 +147,14 @@ func (w *world) convergeTime(expected bool) time.Duration {
 		return min(converge, properties.UsualRecovery(w.session())+hastyBackoff)
 	}
 	return converge
+}
+
+// longBackoff is for how long a program may rest after a failed attempt, or stay without a session.
+func (w *world) longBackoff() time.Duration {
+	if w.options.Hasty {
+		return hastyBackoff
+	}
+	return held.LongBackoff
 }
 
 // awaitScaledFaults runs past the plan's duration, until faults that were made longer have had their time.

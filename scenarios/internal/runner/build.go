@@ -201,10 +201,15 @@ func (w *world) startClients() {
 
 // startGuestClient starts a client, unless it is idle or has started before the system was ready.
 func (w *world) startGuestClient(g *guestClient) {
-	if !w.plan.IsIdle(g.client) && !g.started {
-		g.started = true
-		g.Start(w.plan.OpsOf(g.client))
+	if w.plan.IsIdle(g.client) || g.started {
+		return
 	}
+	g.started = true
+	if delay := w.plan.Habits.StartDelay(g.client, w.plan.Clients); delay > 0 {
+		w.sim.Kernel.At(w.now().Add(delay), w.sim.Kernel.Register("staggered start", staggeredStart{g}), 0, 0)
+		return
+	}
+	g.Start(w.plan.OpsOf(g.client))
 }
 
 func mustStart(p *sim.Process) {

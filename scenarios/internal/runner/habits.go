@@ -5,17 +5,17 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/habits"
 	"github.com/zoobreak/zoobreak/checkers/properties"
+	"github.com/zoobreak/zoobreak/checkers/silence"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 )
 
 const (
-	// longBackoff exceeds a pause of five minutes. A run waits so long for a habit while that is cheap, which it is until the
-	// programs have made cheapOps further operations.
-	longBackoff = 330 * time.Second
-	cheapOps    = 20_000
+	// cheapOps is for the engine rule ShortPatience: a run waits out a long backoff only until it has had so many further operations.
+	cheapOps = 20_000
 	// writerStart is how long programs may need to follow the background writer when that goes on.
 	writerStart = 2 * time.Second
 )
@@ -39,6 +39,9 @@ func (w *world) awaitHabits() (err error) {
 		return err
 	}
 	load.stop()
+	if err := w.awaitRelapses(); err != nil {
+		return err
+	}
 	w.log.Fact(times.Fact(since, w.now()))
 	w.stopContenders()
 	return nil
@@ -46,9 +49,12 @@ func (w *world) awaitHabits() (err error) {
 
 // showHabits runs for as long as it takes to learn them.
 func (w *world) showHabits(load *steadyWrites) error {
-	since, armed := w.now(), w.sim.ArmedAt()
+	since, armed, long := w.now(), w.sim.ArmedAt(), habits.LongLearning
+	if w.plan.Rules.ShortPatience {
+		long = habits.FormerLongLearning
+	}
 	err := load.pass(max(habits.LeastLearning, armed.Add(time.Duration(w.plan.Habits.LearnUntil)).Sub(since)))
-	if left := since.Add(habits.LongLearning).Sub(w.now()); err == nil && left > 0 && w.traffic().HasSeldomWork(since.Add(writerStart)) {
+	if left := since.Add(long).Sub(w.now()); err == nil && left > 0 && w.traffic().HasSeldomWork(since.Add(writerStart)) {
 		err = load.pass(left)
 	}
 	return err
@@ -56,14 +62,9 @@ func (w *world) showHabits(load *steadyWrites) error {
 
 // awaitReturnOfHabits returns the times with the patience that the run has had.
 func (w *world) awaitReturnOfHabits(load *steadyWrites, times habits.Times) (habits.Times, error) {
-	since, ops := w.now(), len(w.log.Ops)
-	outage := max(0, w.plan.Duration-w.scenario.Backoff) // the time to converge has the rest
-	least := properties.Patience(&recorded.Wait{Converge: w.convergeTime(false)}, outage)
+	since, ops, least := w.now(), len(w.log.Ops), w.patienceWith(0)
 	for {
-		times.Patience = least
-		if len(w.log.Ops)-ops < cheapOps {
-			times.Patience = max(least, longBackoff)
-		}
+		times.Patience = w.patienceForHabits(len(w.log.Ops) - ops)
 		if !w.traffic().Pending(w.plan.Habits.For, times) {
 			w.recordWaiters(since, least)
 			return times, nil
@@ -74,7 +75,42 @@ func (w *world) awaitReturnOfHabits(load *steadyWrites, times habits.Times) (hab
 	}
 }
 
+// patienceWith returns how long a program may take to work again after the faults, if it may rest for a time after an error.
+func (w *world) patienceWith(backoff time.Duration) time.Duration {
+	outage := max(0, w.plan.Duration-w.scenario.Backoff) // the time to converge has the rest
+	return properties.Patience(&recorded.Wait{Converge: w.convergeTime(false), Backoff: backoff}, outage)
+}
+
+// patienceForHabits adds the usual pause of the slowest habit, which may follow a backoff. Ops are those of the wait so far.
+func (w *world) patienceForHabits(ops int) time.Duration {
+	switch {
+	case !w.plan.Rules.ShortPatience:
+		var gap clock.Span
+		for _, h := range w.plan.Habits.For {
+			gap = max(gap, h.Gap)
+		}
+		return w.patienceWith(held.LongBackoff + time.Duration(gap))
+	case ops < cheapOps:
+		return w.patienceWith(held.LongBackoff)
+	}
+	return w.patienceWith(0)
+}
+
+// awaitRelapses gives a condition that has turned false during the wait its usual time to come to hold.
+func (w *world) awaitRelapses() error {
+	if w.scenario.Properties == nil || w.plan.Rules.ShortPatience || len(w.plan.Habits.For) == 0 {
+		return nil
+	}
+	if left := w.scenario.Properties.RemainingForRelapses(w.look().sorted, w.now()); left > 0 {
+		return w.pass(left)
+	}
+	return nil
+}
+
 func (w *world) traffic() *habits.Traffic {
+	if w.plan.Rules.ShortPatience {
+		return habits.ObserveFormerly(w.look().sorted, w.scenario.Roles, w.now())
+	}
 	return habits.Observe(w.look().sorted, w.scenario.Roles, w.now())
 }
 
@@ -83,6 +119,7 @@ func (w *world) observeHabits(log *history.Log, o *patterns.Observation) {
 	switch end := habits.EndOfWait(log); {
 	case end != nil && w.plan.Habits.LearnUntil > 0:
 		o.Habits = habits.Observe(log, w.scenario.Roles, end.At).Learn(end.Guest.Since.Add(writerStart))
+		o.FiniteCalls = silence.FiniteCalls(log, end)
 	case end == nil && w.options.Observing.Resumed:
 		o.Resumed = habits.Observe(log, w.scenario.Roles, w.firstStop).Resumed(properties.UsualRecovery(w.session()))
 		if len(w.scenario.GuestChecks.Writes) > 0 { // the writer has ended, and so may the reactions to it
@@ -90,6 +127,12 @@ func (w *world) observeHabits(log *history.Log, o *patterns.Observation) {
 		}
 	}
 }
+
+// staggeredStart starts a client later than the others.
+type staggeredStart struct{ client *guestClient }
+
+// Fire implements kernel.Handler.
+func (s staggeredStart) Fire(int32, uint64) { s.client.Restart() }
 
 // steadyWrites is the background writer after the faults. It plans its changes in batches, because most waits are short.
 type steadyWrites struct {

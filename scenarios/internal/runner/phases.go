@@ -36,6 +36,7 @@ func (w *world) phases() []phase {
 			w.awaitFlows,
 			w.awaitProperties,
 			w.awaitProgress,
+			w.awaitReconnects,
 			w.awaitTurn,
 			d.ConfirmLeaks,
 			w.awaitHabits,

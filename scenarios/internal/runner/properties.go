@@ -86,6 +86,9 @@ func (w *world) newWait() recorded.Wait {
 	if w.options.Hasty {
 		wait.Stay = properties.UsualRecovery(w.session())
 	}
+	if !w.plan.Rules.ShortPatience {
+		wait.Backoff = w.longBackoff()
+	}
 	if q := w.scenario.Quorum; q != nil {
 		wait.Quorum = &recorded.Quorum{Servers: q.Servers, Tolerates: q.Tolerates, FailOver: w.session()}
 		if checks, backoff := w.scenario.GuestChecks, w.scenario.Backoff; backoff > 0 && !w.plan.Rules.FixedPropertyTimes {
