@@ -43,7 +43,7 @@ func aimText(f *history.Fault) string {
 	case f.On == "request" && loses && f.Request == "reaction":
 		return ", and the write with which it reacts to a notification is lost"
 	case f.On == "request" && loses && f.Request == "withdrawal":
-		return ", and the delete with which it gives up waiting is lost"
+		return ", and its delete is lost"
 	case f.On == "request" && loses:
 		return ", and its request " + request + " is lost"
 	case f.On == "request" || strings.HasPrefix(f.Request, "unguarded:"):

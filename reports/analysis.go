@@ -114,13 +114,16 @@ type Turn struct {
 }
 
 // String also says within what the true share is, with 95 % confidence.
-func (s Share) String() string {
+func (s Share) String() string { return s.of("runs") }
+
+// of is String with another unit.
+func (s Share) of(unit string) string {
 	low, high := s.Interval()
 	digits := 0
 	for x := 100 * high; 0 < x && x < 6; x *= 10 { // a rare finding is not one of 0 to 0 %
 		digits++
 	}
-	return fmt.Sprintf("%d of %d runs (%.*f to %.*f %%)", s.Shown, s.Of, digits, 100*low, digits, 100*high)
+	return fmt.Sprintf("%d of %d %s (%.*f to %.*f %%)", s.Shown, s.Of, unit, digits, 100*low, digits, 100*high)
 }
 
 // Above reports whether the share is greater than another beyond doubt.

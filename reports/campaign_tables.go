@@ -40,12 +40,12 @@ func (c *Campaign) Headline() string {
 	case len(c.Doubts) > 0:
 		came = "no verdict"
 	}
-	return fmt.Sprintf("%s: %s in %s", hunted, came, printable.Count(c.Runs, "run"))
+	return fmt.Sprintf("%s: %s in %s", hunted, came, printable.Count(c.Runs, "seed"))
 }
 
 // PropertyTable lists the properties of one standing.
 func (c *Campaign) PropertyTable(s Standing) Table {
-	t := Table{Head: []string{"rule", "runs", "precondition reached in", "violated in", "precondition"}}
+	t := Table{Head: []string{"rule", "seeds", "precondition reached in", "violated in", "precondition"}}
 	for _, p := range c.Properties {
 		if p.Standing == s {
 			t.add(correct.Name(p.Rule), p.Runs, p.Threatened, p.Broken, cmp.Or(correct.Precondition(p.Threat), "none"))
@@ -68,7 +68,7 @@ func (c *Campaign) FaultTable() Table {
 
 // MarkTable lists the rare branches that runs reached, or those that none did.
 func (c *Campaign) MarkTable(reached bool) Table {
-	t := Table{Head: []string{"branch", "runs"}}
+	t := Table{Head: []string{"branch", "seeds"}}
 	for _, name := range slices.Sorted(maps.Keys(c.Coverage.Marks)) {
 		if n := c.Coverage.Marks[name]; n > 0 == reached {
 			t.add(name, n)
@@ -82,32 +82,32 @@ func (c Coverage) Sample() string {
 	if c.States == 0 {
 		return "No states of the ensemble were sampled."
 	}
-	return fmt.Sprintf("A sample of %s reached %s of the ensemble; the last new one was in run %d of the sample.",
-		printable.Count(c.Sampled, "run"), printable.Count(c.States, "distinct state"), c.LastNew)
+	return fmt.Sprintf("A sample of %s reached %s of the ensemble; the last new one was in seed %d of the sample.",
+		printable.Count(c.Sampled, "seed"), printable.Count(c.States, "distinct state"), c.LastNew)
 }
 
 // StrategyTable compares the strategies.
 func (c *Campaign) StrategyTable() Table {
 	t := Table{Head: []string{"strategy", "failing", "time", "findings", "found first", "rare branches reached"}}
 	for _, s := range c.Strategies {
-		t.add(s.Name, s.Failing, took(s.WallNS), len(s.Waits), s.First, s.Marks)
+		t.add(s.Name, s.Failing.of("seeds"), took(s.WallNS), len(s.Waits), s.First, s.Marks)
 	}
 	if len(c.Strategies) == 1 {
-		t.Notes = []string{"One strategy chose all runs. To compare several, hunt with --strategy portfolio."}
+		t.Notes = []string{"One strategy chose all seeds. To compare several, hunt with --strategy portfolio."}
 	}
 	return t
 }
 
 // FindabilityTable says how long to hunt after a fix before believing in it.
 func (c *Campaign) FindabilityTable() Table {
-	t := Table{Head: []string{"id", "rule", "failure rate", "clean runs needed", "conservatively"}, Notes: []string{
-		"After a fix, this many clean runs of the same hunt give 99 % confidence that the finding is gone: at the rate that was seen, " +
+	t := Table{Head: []string{"id", "rule", "failure rate", "clean seeds needed", "conservatively"}, Notes: []string{
+		"After a fix, this many clean seeds of the same hunt give 99 % confidence that the finding is gone: at the rate that was seen, " +
 			"and, conservatively, at the low end of its 95 % Wilson interval. A hunt that stops at its first failure overestimates the rate: use --keep-going.",
 	}}
 	for _, f := range c.Findings {
 		if f.Rate.Shown > 0 {
 			low, _ := f.Rate.Interval()
-			t.add(f.ID, correct.Name(f.Finding.Rule), f.Rate, cleanRuns(f.Rate.Fraction()), cleanRuns(low))
+			t.add(f.ID, correct.Name(f.Finding.Rule), f.Rate.of("seeds"), cleanRuns(f.Rate.Fraction()), cleanRuns(low))
 		}
 	}
 	if c.Strategy != "" {

@@ -112,6 +112,7 @@ func (n *narrator) serverContext() (events []event) {
 		e := event{pos: f.Seq, rank: context, Step: n.words.factStep(f)}
 		switch {
 		case f.Kind == history.Established && len(n.serverRoles) == 1: // such as a storage engine, which has nobody to lead
+		case f.Kind == history.Established && n.index.ZooKeeper && !n.servers && f.Seq < n.index.FirstFault(): // any ensemble begins so
 		case f.Kind == history.Established && f.Seq < n.from:
 			leader = []event{e}
 		case f.Kind == history.Halted:

@@ -92,7 +92,7 @@ func (f Finding) heading() string {
 // "Lost update under a lock, rule ME-effect [limitation]". A custom rule has no title.
 func (f Finding) Label() string {
 	label := fmt.Sprintf("%s [%s]", f.Finding.Rule, f.Kind())
-	if title := cmp.Or(f.anomaly(), correct.Title(f.Finding.Rule)); title != "" {
+	if title := cmp.Or(shortHeadline(f.anomaly()), correct.Title(f.Finding.Rule)); title != "" {
 		return title + ", rule " + label
 	}
 	return label

@@ -3,8 +3,11 @@ package reports
 import (
 	"cmp"
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/printable"
 )
 
 // outageRule is the id of the rule that the service works again after the faults.
@@ -33,4 +36,22 @@ func (f Finding) anomaly() string {
 		}
 	}
 	return f.Finding.Headline
+}
+
+// longHeadline is the number of characters at which checkers cut what a program has said.
+const longHeadline = 120
+
+// shortHeadline ends a long headline at its last colon, or else after a whole word. The message has the whole text.
+func shortHeadline(headline string) string {
+	if utf8.RuneCountInString(headline) < longHeadline {
+		return headline
+	}
+	start := printable.Clip(headline, longHeadline*2/3, "")
+	if parts := strings.Split(start, ": "); len(parts) > 2 { // who has crashed, and the class of the exception
+		return strings.Join(parts[:len(parts)-1], ": ")
+	}
+	if space := strings.LastIndex(start, " "); space > 0 {
+		start = strings.TrimSuffix(start[:space], ":")
+	}
+	return start + " ..."
 }

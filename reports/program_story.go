@@ -41,7 +41,24 @@ func (n *narrator) withCauses(events []event, property *recorded.Violation) []ev
 	for i := range events {
 		n.rankByCause(&events[i])
 	}
+	n.foldIntoExpiries(events)
 	return events
+}
+
+// foldIntoExpiries lets the step of an expiry, which names the nodes that it deletes, stand for a server's report of such a
+// deletion. The one that breaks the rule stays.
+func (n *narrator) foldIntoExpiries(events []event) {
+	for _, s := range n.cause.Steps {
+		for i, e := range events {
+			f := n.factOf(e)
+			if f == nil || f.Kind != history.NodeChanged || e.pos == n.to || !slices.Contains(s.LostNodes, string(f.Path)) || f.Session != s.Fact.Session {
+				continue
+			}
+			if j := slices.IndexFunc(events, func(o event) bool { return n.factOf(o) == s.Fact }); j >= 0 && f.Seq > s.Fact.Seq {
+				events[j].rank, events[i].rank = min(events[j].rank, max(e.rank, course)), aside
+			}
+		}
+	}
 }
 
 // rankByCause ranks a fault by whom it hit, and puts aside the facts that the steps of a cause tell better.
@@ -49,6 +66,8 @@ func (n *narrator) rankByCause(e *event) {
 	f := n.factOf(*e)
 	switch {
 	case f == nil || e.Contradiction:
+	case slices.Contains(n.cause.Holds, f):
+		e.rank, e.Text, e.Stack = surplus, delayText(n.log, f), n.log.Annotations.SiteOf(f.Hosts.Race.Held.Position)
 	case f.Kind == history.FaultOn && describesRace(f):
 		e.rank, e.endsAt, e.Stack = surplus, 0, n.log.Annotations.SiteOf(f.Hosts.Race.Held.Position)
 		if f.Hosts.Race.Rival.Op == "" {

@@ -26,13 +26,19 @@ func raceText(log *history.Log, f *history.Fact) string {
 	r := f.Hosts.Race
 	client, held := log.HostName(r.Held.Client), racingOp(r.Held)+" "+name(r.Held.Path)
 	if r.Rival.Op == "" {
-		return fmt.Sprintf("begins: %s's %s is delayed (%s)", client, held, f.Fault.Kind)
+		return delayText(log, f)
 	}
 	text := fmt.Sprintf("before %s's %s", client, held)
 	if r.Previous.Op != "" {
 		text = fmt.Sprintf("between %s's %s and its %s", client, racingOp(r.Previous), held)
 	}
 	return fmt.Sprintf("begins: %s, %s (%s)", text, rivalDeed(log, r), f.Fault.Kind)
+}
+
+// delayText describes the beginning of a hold by its request alone.
+func delayText(log *history.Log, f *history.Fact) string {
+	r := f.Hosts.Race.Held
+	return fmt.Sprintf("begins: %s's %s %s is delayed (%s)", log.HostName(r.Client), racingOp(r), name(r.Path), f.Fault.Kind)
 }
 
 // racingOp names an operation as programs do, whichever variant their library sends.

@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -70,10 +71,27 @@ func (w wording) opText(op *history.Op) string {
 		text = w.simulatorNoteText(op)
 	}
 	startMatters := op.ReturnAt.Sub(op.CallAt) >= long || w.topic == aboutModel && op.Kind == history.Operation
-	if op.Kind != history.Release && op.Return != 0 && startMatters {
+	if op.Kind != history.Release && op.Return != 0 && startMatters && w.knowsStart(op) {
 		text += " (called at " + op.CallAt.String() + ")"
 	}
 	return text
+}
+
+// knowsStart is false for an acquisition that a user's program has declared without declaring its request. The history lets that
+// begin where the program's last operation ended, which may be long before.
+func (w wording) knowsStart(op *history.Op) bool {
+	if op.Kind != history.Acquire || len(w.index.Process(op.Client).Dials) == 0 {
+		return true
+	}
+	var since uint64
+	for i := range w.log.Ops {
+		if o := &w.log.Ops[i]; o.Kind == history.Acquire && o.Client == op.Client && o.Return < op.Return {
+			since = max(since, o.Return)
+		}
+	}
+	return slices.ContainsFunc(w.log.Facts, func(f history.Fact) bool {
+		return f.Kind == history.AcquireBegan && f.Client == op.Client && since < f.Seq && f.Seq < op.Return
+	})
 }
 
 // action is opAction, in the words of the user's model if that has any.

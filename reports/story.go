@@ -203,6 +203,7 @@ func (n *narrator) offers(f Finding) []event {
 	if n.followsTraffic() {
 		events = n.withTraffic(events)
 	}
+	events = n.withStoreCalls(events)
 	events = n.withUnprintedCrash(n.aroundSubject(events), f)
 	return n.markLoss(n.withDataFaultsFirst(merged(events, n.turningPoints(events))), f)
 }

@@ -77,7 +77,7 @@ func TestHuntAsJSON(t *testing.T) {
 	require.ElementsMatch(t, append([]string{"runs_by_purpose", "pattern_faults"}, summaryFields...), summary.fields())
 	require.EqualValues(t, 20, summary["runs"])
 	require.EqualValues(t, 0, summary["findings"])
-	require.Contains(t, contents(t, dir, "zoobreak-out", "index.html"), "nothing found in 20 runs")
+	require.Contains(t, contents(t, dir, "zoobreak-out", "index.html"), "nothing found in 20 seeds")
 	require.Contains(t, contents(t, dir, "zoobreak-out", "index.html"), "<td>basic</td><td>20</td>")
 	requireSchemas(t, filepath.Join(dir, "zoobreak-out"))
 }

@@ -41,7 +41,7 @@ func failureRates(c *reports.Campaign, f Format) ([]byte, error) {
 	if c.Runs == 0 {
 		return nil, nil
 	}
-	g := Graph{Title: "Failure rate, with its 95 % Wilson interval", X: Axis{Label: "runs that show it (%)"}, Y: Axis{Label: "finding"}, Series: []Series{{}}}
+	g := Graph{Title: "Failure rate, with its 95 % Wilson interval", X: Axis{Label: "seeds that show it (%)"}, Y: Axis{Label: "finding"}, Series: []Series{{}}}
 	add := func(name string, s reports.Share) {
 		low, high := s.Interval()
 		g.Series[0].Points = append(g.Series[0].Points, Point{X: 100 * s.Fraction(), Y: float64(len(g.Y.Names)), Low: 100 * low, High: 100 * high})
@@ -69,7 +69,7 @@ func firstFailures(c *reports.Campaign, f Format) ([]byte, error) {
 	for _, s := range c.Strategies {
 		g := Graph{
 			Title: "Time to the first failure, by " + shown(s.Name) + remark,
-			X:     Axis{Label: "runs", Log: true, Least: 1, Most: float64(c.Runs)}, Y: Axis{Label: "found by then (%)", Most: 104},
+			X:     Axis{Label: "seeds", Log: true, Least: 1, Most: float64(c.Runs)}, Y: Axis{Label: "found by then (%)", Most: 104},
 		}
 		for _, e := range found {
 			g.Series = append(g.Series, Series{Name: label(e), Points: foundWithin(s.Waits[e.Finding.Signature], s.Failing.Of), Line: true})

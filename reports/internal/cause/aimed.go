@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/wire"
 )
 
 // fewFaults is how many may have fired for each to count as a cause. Such a plan is usually shrunk, and so needs them all.
@@ -21,7 +22,7 @@ func (c *chooser) aimedLosses() (all []Lead) {
 	for _, f := range faults {
 		switch op, race := c.lostBy(f), c.raceOf(f.On); {
 		case len(race) > 0:
-			if delayed := c.requestAt(f.On.Hosts.Race.Held.Position); delayed != nil {
+			if delayed := c.requestAt(f.On.Hosts.Race.Held.Position); delayed != nil && !c.racesElsewhere(f.On) {
 				all = append(all, c.leadTo(Raced, delayed))
 			}
 		case op == nil:
@@ -42,6 +43,27 @@ func (c *chooser) raceOf(f *history.Fact) []uint64 {
 	return []uint64{f.Hosts.Race.Previous.Position, f.Hosts.Race.Held.Position, f.Hosts.Race.Rival.Position}
 }
 
+// racesElsewhere reports whether the subject has nodes, and the rival in a race acted on none of them. Such a race says nothing
+// about the subject.
+func (c *chooser) racesElsewhere(f *history.Fact) bool {
+	return c.Subject != "" && len(c.tree.itemNodes) > 0 && !c.tree.holdsItem(f.Hosts.Race.Rival.Path)
+}
+
+// holdsItem reports whether a path is a node of an item, or the parent of one.
+func (t *tree) holdsItem(p string) bool {
+	return slices.ContainsFunc(t.itemNodes, func(n wire.Path) bool { return string(n) == p || string(parent(n)) == p })
+}
+
+// holdsOfSubject returns Cause.Holds.
+func (c *chooser) holdsOfSubject() (all []*history.Fact) {
+	for _, f := range c.index.Faults() {
+		if h := f.On.Hosts; f.On.Seq <= c.Until && h != nil && h.Race != nil && c.racesElsewhere(f.On) && c.tree.holdsItem(h.Race.Held.Path) {
+			all = append(all, f.On)
+		}
+	}
+	return all[max(0, len(all)-fewFaults):]
+}
+
 // requestAt returns the request of a program that was sent at a position before the violation, or nil.
 func (c *chooser) requestAt(position uint64) *history.Op {
 	i := slices.IndexFunc(c.index.Ops, func(op history.Op) bool { return op.Call == position && op.Client != 0 })
@@ -51,11 +73,17 @@ func (c *chooser) requestAt(position uint64) *history.Op {
 	return &c.index.Ops[i]
 }
 
-// addAimed adds the requests that faults have lost, the three of the last race, and the stop of the rivals.
+// addAimed adds the requests that faults have lost, those about the subject that they have delayed, the three of the last race, and
+// the stop of the rivals.
 func (c *chooser) addAimed() {
 	for _, l := range c.aimedLosses() {
 		if l.Sign != Raced {
 			c.add(Event{Op: l.Request}, 0)
+		}
+	}
+	for _, f := range c.holdsOfSubject() {
+		if op := c.requestAt(f.Hosts.Race.Held.Position); op != nil {
+			c.add(Event{Op: op}, 0).Needed = true
 		}
 	}
 	var last []uint64
@@ -64,7 +92,7 @@ func (c *chooser) addAimed() {
 		if f.Kind == factkind.RivalsStopped && f.Seq <= c.Until {
 			c.add(Event{Fact: f}, 3)
 		}
-		if race := c.raceOf(f); race != nil {
+		if race := c.raceOf(f); race != nil && !c.racesElsewhere(f) {
 			last = race
 		}
 	}

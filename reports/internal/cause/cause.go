@@ -80,6 +80,8 @@ type Cause struct {
 	Items, Nodes []string
 	// Finds has, by expired session, the request by which its client found one of those nodes from another session.
 	Finds map[*held.Session]*history.Op
+	// Holds are the faults that delayed a request about the nodes of the subject, while no rival acted on those.
+	Holds []*history.Fact
 }
 
 // Culprit returns the first lead, or the zero value.
@@ -128,6 +130,7 @@ func Choose(x *held.Index, v Violation) Cause {
 		c.findStuckItem()
 	}
 	c.addDecisions(anchors)
+	c.addGrounds(anchors)
 	c.addWriters()
 	c.addOnset()
 	c.addCourse()
@@ -153,6 +156,7 @@ func Choose(x *held.Index, v Violation) Cause {
 		c.addLostReplies(p)
 		c.addLostSessions(p)
 	}
+	c.addComebacks()
 	c.addWatches()
 	unconnected := c.addReturns()
 	slices.SortStableFunc(c.steps, func(a, b Step) int { return a.Rank - b.Rank })
@@ -160,7 +164,7 @@ func Choose(x *held.Index, v Violation) Cause {
 	c.linkCommits()
 	c.linkLateCommits()
 	found := Cause{Processes: c.processes(), Leads: c.leads, Candidates: candidates, Unconnected: unconnected, Steps: c.steps, Items: c.tree.items}
-	found.Finds = c.findsOfOldNodes()
+	found.Finds, found.Holds = c.findsOfOldNodes(), c.holdsOfSubject()
 	for _, p := range c.tree.nodes {
 		found.Nodes = append(found.Nodes, string(p))
 	}

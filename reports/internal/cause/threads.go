@@ -47,7 +47,7 @@ func (c *chooser) stoppedThreads(process int) (all []Lead) {
 			continue
 		case blocking.MatchString(s.In):
 			l.Sign = Blocked
-		case len(peers) > 0 && !slices.ContainsFunc(peers, func(o *recorded.Sleep) bool { return o.Stack == s.Stack }) && l.Last != nil:
+		case len(peers) > 0 && !slices.ContainsFunc(peers, func(o *recorded.Sleep) bool { return o.Stack == s.Stack }) && c.isCommon(l.Last):
 			l.Sign = Astray
 		default:
 			continue
@@ -189,4 +189,14 @@ func (c *chooser) addBlockedThread(candidates []Lead) {
 			return
 		}
 	}
+}
+
+// isCommon reports whether another process has made a request from the same place. Threads that began in one function may still
+// have different roles. The request may be nil.
+func (c *chooser) isCommon(request *history.Op) bool {
+	if request == nil {
+		return false
+	}
+	site := c.goroutines.SiteOf(request.Call)
+	return slices.ContainsFunc(c.index.Ops, func(op history.Op) bool { return op.Client != request.Client && c.goroutines.SiteOf(op.Call) == site })
 }

@@ -199,10 +199,15 @@ func (c *chooser) itemLeads() (all []Lead) {
 		add(Skipped, op)
 	}
 	add(Omitted, c.tree.nextStep)
-	if last.in != moves[0].in {
+	if last.in != moves[0].in && !c.handsOver(last) {
 		add(LastMove, c.tree.requestOf(last.in))
 	}
 	return all
+}
+
+// handsOver reports whether a change is the one by which the producer of an item has put it.
+func (c *chooser) handsOver(x change) bool {
+	return slices.ContainsFunc(c.Facts, func(f *history.Fact) bool { return isPut(f) && f.Client == x.in.Author && x.Seq < f.Seq })
 }
 
 // lastLook returns the last request about an item after its last change. One that names it says more than a list of children,
