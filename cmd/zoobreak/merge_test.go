@@ -47,7 +47,7 @@ func TestShardsMergeToOneHunt(t *testing.T) {
 	part = zoobreakIn(t, dir, "merge", "part.json", "--out", "part")
 	require.Contains(t, part.out, "\nreport:  part/index.html\n")
 	require.Regexp(t, `is not copied from its shard: open zoobreak-out/register-`, part.err)
-	require.Regexp(t, `(?s) in 120 runs.*without a result: 60.*is not here`, contents(t, dir, "part", "index.html"))
+	require.Regexp(t, `(?s) in 120 seeds.*without a result: 60.*is not here`, contents(t, dir, "part", "index.html"))
 
 	all := zoobreakIn(t, dir, "merge", "1.json", "2.json", "part.json", "--json").lines(t)
 	require.Equal(t, findingFields, all[0].fields())
