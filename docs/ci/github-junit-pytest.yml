@@ -8,7 +8,6 @@ permissions:
   contents: read
 env:
   ZOOBREAK_WITH: thorough,kills,pauses
-  ZOOBREAK_STRICT: "2"
   # The git URL of your copy of zoobreak.
   CLONE: ${{ vars.ZOOBREAK_CLONE_URL }}
 jobs:
