@@ -131,6 +131,7 @@ func TestNamesAreFoundAsPeopleWriteThem(t *testing.T) {
 		"agreement":            {"prefix-agreement", "epoch-unique"}, // a checker
 		"ack-before-sync":      {"ack-before-sync", "ack-before-sync"},
 		"evictable-lock":       {"recipe-evictable-lock"},
+		"no-thread-points":     {"toolchain-limit"}, // a kind that is merged into it
 		"recipes.NoSuchRecipe": nil,
 		"":                     nil,
 	} {

@@ -21,6 +21,9 @@ func (b *Book) addWarnings() {
 		if row.OfProgram && row.Result != warnings.Finding {
 			e.Text[0] += " A strict test makes a finding of it."
 		}
+		for _, former := range row.Formerly {
+			e.aliases = append(e.aliases, string(former))
+		}
 		e.detail("Remedy", row.Remedy)
 		e.detail("To accept", fmt.Sprintf("Accept %q as you would a rule. Verbose output has a narrower pattern for each warning.", row.Kind))
 		e.Commands = []Command{{"zoobreak list warnings", "lists all kinds"}}
