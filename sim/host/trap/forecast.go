@@ -72,14 +72,11 @@ func (t *thread) forecast() {
 
 // mayRunAhead is false if any call might end the thread's turn, or have its stack read.
 func (t *thread) mayRunAhead() bool {
-	h, futures := t.host, &t.process.futures
-	switch {
-	case h.booting || h.yields || t.spin.pause != 0 || h.guest.sites != nil || h.guest.config.CPU.IsSlow():
-		return false
-	case t.busy.found || t.busy.load()+child.MaxNotes*busyCallTime >= busyLimit/8:
+	h := t.host
+	if h.booting || h.yields || t.spin.pause != 0 || h.guest.sites != nil || h.guest.config.CPU.IsSlow() {
 		return false
 	}
-	return futures.IsSettled() || h.mono < futures.nextSearch || !t.watchesFutures()
+	return !t.busy.found && t.busy.load()+child.MaxNotes*busyCallTime < busyLimit/8
 }
 
 // drawsUntilSwitch returns how many of the next draws will let the running thread go on. It looks no further than a limit.
@@ -113,8 +110,6 @@ func (x *forecaster) publish(t *thread, f *child.Forecast) {
 			x.addRead(h)
 		case writing:
 			x.addWrite(h)
-		case askingID:
-			x.add(h, &child.Answer{Result: int64(t.id)})
 		}
 	}
 	x.addEpoll()

@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/host/trap/internal/child"
 )
 
-// epollModel is the descriptor on which a thread has last called epoll_wait. Java changes its entries for each request, and kazoo
+// epollModel is the descriptor on which a thread has last called epoll_wait. An event loop changes its entries, and kazoo
 // makes a new instance for each wait. So each entry that the instance has or may get is a watch, with a bit that says whether it is there.
 type epollModel struct {
 	fd      int

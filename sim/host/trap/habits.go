@@ -25,7 +25,6 @@ const (
 	reading habitKind = iota
 	writing
 	waking
-	askingID
 	selecting
 	polling
 	creatingEpoll

@@ -17,10 +17,7 @@ import (
 
 func succeed(*thread) result { return 0 }
 
-func (t *thread) gettid() result {
-	t.learn(askingID, 0, [3]uint64{})
-	return result(t.id)
-}
+func (t *thread) gettid() result { return result(t.id) }
 
 func (t *thread) getpid() result {
 	if sender, asks := t.checksSender(); asks {

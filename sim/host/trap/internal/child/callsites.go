@@ -16,12 +16,12 @@ import (
 // for its polls. Those of the C library are in the clock page, since a new mapping would move all later ones.
 
 // libraryCallsFor returns the plan for the system calls of the file that a link of /proc leads to. It is empty unless that is the
-// C library of Python or Java. Most other programs are short-lived, and would pay more for the rewriting than they gain.
+// C library of Python. A JVM gains less than a fifth, and most other programs are too short-lived to repay the rewriting.
 func (t *Thread) libraryCallsFor(link string) *rewrite.Plan {
 	if !t.Process.group.policy.Forecasts || baseOfLink(link) != "libc.so.6" {
 		return &rewrite.Plan{}
 	}
-	if program := baseOfLink(t.Proc("exe")); program != "java" && !strings.HasPrefix(program, "python") {
+	if !strings.HasPrefix(baseOfLink(t.Proc("exe")), "python") {
 		return &rewrite.Plan{}
 	}
 	return cachedPlan(link, rewrite.Options{OnlyCalls: true})

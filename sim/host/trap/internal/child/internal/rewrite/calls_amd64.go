@@ -20,7 +20,7 @@ const returnFromSignal = "\x0f\x00\x00\x00" + syscallCode
 
 // foreseen are the calls for which a forecast may have an answer. A site whose number is another constant is left alone.
 var foreseen = []uint32{
-	syscall.SYS_READ, syscall.SYS_WRITE, syscall.SYS_RECVFROM, syscall.SYS_SENDTO, syscall.SYS_FUTEX, syscall.SYS_GETTID,
+	syscall.SYS_READ, syscall.SYS_WRITE, syscall.SYS_RECVFROM, syscall.SYS_SENDTO, syscall.SYS_FUTEX,
 	syscall.SYS_POLL, syscall.SYS_SELECT, syscall.SYS_PSELECT6, syscall.SYS_CLOSE,
 	syscall.SYS_EPOLL_CREATE1, syscall.SYS_EPOLL_CTL, syscall.SYS_EPOLL_WAIT, syscall.SYS_EPOLL_PWAIT,
 }
