@@ -1,12 +1,14 @@
 package zootest
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"testing"
 	"time"
 
 	"github.com/go-zookeeper/zk"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers/habits"
@@ -26,12 +28,30 @@ func rest(p *Process, d time.Duration) bool {
 	return p.Running()
 }
 
+// tryLock is correct. Its replicas collide, and so one lists the root, only until a new session has shifted their turns apart.
+func tryLock(p *Process, conn *zk.Conn) {
+	var firstSession int64
+	for next := time.Now().Add(time.Second); rest(p, time.Until(next)); next = next.Add(time.Second) {
+		firstSession = cmp.Or(firstSession, conn.SessionID())
+		if conn.SessionID() != firstSession {
+			rest(p, time.Duration(p.Index())*300*time.Millisecond)
+		}
+		if !isOwner(conn) {
+			conn.Children("/")
+			continue
+		}
+		rest(p, 100*time.Millisecond)
+		conn.Delete("/owner", -1)
+	}
+}
+
 func init() {
 	add := func(name string, clients int, program func(*Process, *zk.Conn)) {
 		victims = append(victims, testing.InternalTest{Name: name, F: func(t *testing.T) {
 			Hunt(t, World{Clients: clients}, func(p *Process) { withSession(p, func(conn *zk.Conn) { program(p, conn) }) })
 		}})
 	}
+	add("TryLockLoser", 2, tryLock)
 	add("OneWorkerOfTwoEnds", 2, inBackground(func(p *Process, conn *zk.Conn) {
 		for rest(p, 200*time.Millisecond) {
 			if _, _, err := conn.Children("/"); err != nil && p.Index() == 2 {
@@ -39,6 +59,18 @@ func init() {
 			}
 		}
 	}))
+	add("CallsThatEndAnyway", 1, inBackground(func(p *Process, conn *zk.Conn) {
+		for p.Elapsed() < 20*time.Second && attemptRead(p, conn) == nil && rest(p, 100*time.Millisecond) {
+		}
+	}))
+}
+
+func TestWorkThatNeedNotLastIsExcusedByControlRuns(t *testing.T) {
+	for _, name := range []string{"TryLockLoser", "CallsThatEndAnyway"} {
+		passed, output := victim(t, t.TempDir(), "^"+name+"$", "-zoobreak.seeds=1..6", "-zoobreak.verbose")
+		require.True(t, passed, output)
+		assert.Regexp(t, `(?s)Excused: .*habit-ends-anyway`, output)
+	}
 }
 
 func TestOneWorkerThatEndsBesideAnotherIsAFinding(t *testing.T) {
