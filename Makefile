@@ -3,7 +3,7 @@
 # The packages that use goroutines, and their test suites. The rest is single-threaded, which internal/repo/tidy enforces.
 RACE_PACKAGES = $(addprefix ./,client internal/testkit/clienttest client/dial client/realtime internal/testkit/runtimetest internal/testkit/clocktest clock/wall cmd/zoobreak internal/testkit/disktest \
 	disk/osdisk examples/database examples/webapp checkers/properties/external internal/lib/inbox hunt/realrun net/memnet internal/testkit/nettest net/tcp node/host reports/ui scenarios hunt \
-	cmd/zoobreak/internal/play/web hunt/worker server/... sim/guest sim/proc workloads/guest zooserver zootest/...)
+	cmd/zoobreak/internal/play/web hunt/internal/lab hunt/worker server/... sim/guest sim/proc workloads/guest zooserver zootest/...)
 
 # Most tests of these run the simulator on one thread, where the race detector finds nothing and costs ten times as much.
 # make race runs only RACE_TESTS of them, and make race-long runs all.

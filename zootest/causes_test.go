@@ -80,10 +80,11 @@ func handWrittenTurn(p *Process, conn *zk.Conn) {
 }
 
 func init() {
-	rare := Accept("go-zookeeper/stale-grant", "a few seeds show this defect too")
+	const why = "a few seeds show this defect too"
+	rare := []Option{Accept("go-zookeeper/stale-grant", why), Accept("go-zookeeper/double-create", why)}
 	add := func(name string, program func(*Process), options ...Option) {
 		victims = append(victims, testing.InternalTest{Name: "Cause" + name, F: func(t *testing.T) {
-			Hunt(t, World{Clients: 1, Duration: 3 * time.Second}, program, append(options, rare)...)
+			Hunt(t, World{Clients: 1, Duration: 3 * time.Second}, program, append(options, rare...)...)
 		}})
 	}
 	byName := Accept(abandonedNode, "it is the library's")

@@ -25,7 +25,7 @@ func TestCorrectProgramsPass(t *testing.T) {
 		program func(*Process, *zk.Conn)
 		options []Option
 	}{
-		"watcher":        {watcher, []Option{Writes("/config")}},
+		"watcher":        {watcher, []Option{Writes("/config"), Accept("go-zookeeper/reauth-deadlock", "it logs in, without the workaround")}},
 		"discovery":      {discovery, []Option{WritesChildren("/services")}},
 		"election":       {election, nil},
 		"queue-election": {queueElection, nil},

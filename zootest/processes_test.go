@@ -333,8 +333,9 @@ func TestARefusalThatNeedsAFaultEndsTheHuntToo(t *testing.T) {
 	realproc.Need(t)
 	slowtest.Mark(t)
 	passed, output := victim(t, t.TempDir(), "^SharesAfterAKill$", "-zoobreak.processes", "-zoobreak.seeds=1..20", "-zoobreak.workers=1")
-	require.True(t, passed, output)
+	require.False(t, passed, output)
 	require.Contains(t, output, "stays in one process")
+	require.Contains(t, output, "no verdict: Pauses, Kills, Clocks and Slowness are left out")
 }
 
 func TestARefusalInASavedPlanKeepsTheTestInOneProcess(t *testing.T) {

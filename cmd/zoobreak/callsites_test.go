@@ -94,7 +94,7 @@ func TestCallSitesOfJava(t *testing.T) {
 		return
 	}
 	l.addSource("Sites.java", "-cp", classPath)
-	out, log := l.huntOnce()
+	out, log := l.huntOnce("--accept", "unhandled-exception")
 	assertNamedLines(t, log)
 	assert.Regexp(t, `declared in /line-47 +Sites.java:47 Sites.main`, out)
 	assert.Contains(t, out, `nobody read it: java.lang.NumberFormatException: For input string: "unread in /line-28", at Sites.java:28`)

@@ -50,15 +50,16 @@ item = f"noon-{index}" if mode == "correct" else "noon"
 print(f"zoobreak: at-most-once jobs\nzoobreak: enqueuing jobs {item}\nzoobreak: processed jobs {item}")
 `
 
-func TestPythonServicesAndTheirFaultyTwinsAtLevel2(t *testing.T) {
+func TestPythonServicesAndTheirFaultyTwins(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
-		name, program, excuse, rule string
+		name, program, excuse, says string
+		code                        int
 		flags                       []string
 	}{
-		{"a stopped coordinator", coordinated, "stopped-early", "leader-elected", []string{"--clients=2"}},
-		{"paced errors", refusing, "no-retry", "retry-storm", []string{"--clients=1", "--finish"}},
-		{"two producers", scheduling, "", "assumption-broken", []string{"--clients=2", "--finish"}},
+		{"a stopped coordinator", coordinated, "stopped-early", "rule leader-elected", 1, []string{"--clients=2"}},
+		{"paced errors", refusing, "no-retry", "rule retry-storm", 1, []string{"--clients=1", "--finish"}},
+		{"two producers", scheduling, "", "assumption-broken (no verdict)", 2, []string{"--clients=2", "--finish"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -68,15 +69,15 @@ func TestPythonServicesAndTheirFaultyTwinsAtLevel2(t *testing.T) {
 			}
 			hunt := func(mode string) result {
 				l.program = []string{"python3", "-c", c.program, mode}
-				flags := []string{"hunt", "--seeds=1..1", "--workers=1", "--shrink=0", "--no-faults", "--duration=10s", "--strict=2", "--plans=" + mode}
+				flags := []string{"hunt", "--seeds=1..1", "--workers=1", "--shrink=0", "--no-faults", "--duration=10s", "--plans=" + mode}
 				return l.zoobreak(append(flags, c.flags...)...)
 			}
 			r := hunt("correct")
 			assert.Zero(t, r.code, r.out+r.err)
 			assert.Contains(t, r.out, c.excuse)
 			r = hunt("faulty")
-			assert.Equal(t, 1, r.code, r.out+r.err)
-			assert.Contains(t, r.out, "rule "+c.rule)
+			assert.Equal(t, c.code, r.code, r.out+r.err)
+			assert.Contains(t, r.out+r.err, c.says)
 		})
 	}
 }
