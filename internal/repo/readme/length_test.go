@@ -12,7 +12,7 @@ import (
 // docs/design/contributing.md names these limits, and says how to make room.
 const (
 	maxGuideWords = 24_700
-	maxWords      = 164_400
+	maxWords      = 148_000
 )
 
 func TestTheManualStaysShort(t *testing.T) {
