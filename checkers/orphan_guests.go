@@ -15,8 +15,12 @@ const shutdownTime = time.Second
 
 // isAccountedFor reports whether a node that outlived a user's failed call for a lock is no orphan of that call.
 func (o *orphan) isAccountedFor(failed *history.Op, n *Ephemeral) bool {
-	holdRules := slices.ContainsFunc(o.Facts, func(f history.Fact) bool { return f.Guest != nil && f.Guest.HoldRules })
-	return holdRules && (o.shutsDown(failed, n) || o.asksInParallel(failed.Client, max(failed.Return, n.Created)))
+	return o.judgesPrograms() && (o.shutsDown(failed, n) || o.asksInParallel(failed.Client, max(failed.Return, n.Created)))
+}
+
+// judgesPrograms is false where the rule is about a library's call alone, as in the built-in scenarios of locks.
+func (o *orphan) judgesPrograms() bool {
+	return slices.ContainsFunc(o.Facts, func(f history.Fact) bool { return f.Guest != nil && f.Guest.HoldRules })
 }
 
 // isOfNextAttempt reports whether a client requested a node after it had announced another attempt. One that never returns is no
@@ -75,8 +79,7 @@ func (o *orphan) asksInParallel(client int, until uint64) bool {
 func (o *orphan) wentWithSession(failed *history.Op, n *Ephemeral) bool {
 	x := o.index()
 	session := x.Session(n.Session)
-	isGuest := slices.ContainsFunc(o.Facts, func(f history.Fact) bool { return f.Kind == history.Dialed && f.Client == failed.Client })
-	if !isGuest || session.Expired == nil || n.Deleted == Endless {
+	if !o.judgesPrograms() || session.Expired == nil || n.Deleted == Endless {
 		return false
 	}
 	var connected time.Duration

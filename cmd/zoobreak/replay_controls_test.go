@@ -98,5 +98,5 @@ func TestAReplayFailsAThrowingTaskOnlyIfItNeedsTheFaults(t *testing.T) {
 	l.program[len(l.program)-1] = "purpose" // this task runs without the plan's faults too
 	r = l.zoobreak("replay", plan, "--no-neighbors", "--no-ensemble", "--clients=1", "--finish")
 	require.NotEqual(t, 1, r.code, r.out+r.err)
-	require.Contains(t, r.out+r.err, "warning: also without faults")
+	require.Contains(t, r.out+r.err, "is violated, also without faults")
 }
