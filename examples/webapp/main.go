@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"log"
 	"net"
@@ -60,13 +61,21 @@ func campaign(ctx context.Context, c config, o *office) error {
 	if err != nil {
 		return err
 	}
-	unused := context.AfterFunc(ctx, conn.Close)
+	session, end := context.WithCancel(ctx)
+	defer end()
+	unused := context.AfterFunc(session, conn.Close)
 	defer func() {
 		if unused() {
 			conn.Close()
 		}
 	}()
-	if err := zk.NewLock(conn, "/leader", zk.WorldACL(zk.PermAll)).Lock(); err != nil {
+	// After a lost reply, Lock can wait for ever behind a node of its own. The end of the session removes that.
+	timeout := time.AfterFunc(10*time.Second, end)
+	err = zk.NewLock(conn, "/leader", zk.WorldACL(zk.PermAll)).Lock()
+	if !timeout.Stop() {
+		return errors.New("another replica still leads")
+	}
+	if err != nil {
 		return err
 	}
 	return o.open(ctx, conn)
