@@ -11,6 +11,7 @@ roles:
     command: >-
       exec ${PGBIN:-/usr/lib/postgresql/15/bin}/postgres -D /simdisk/data -h '*' -k /tmp -c shared_buffers=4MB -c log_min_messages=fatal
       -c deadlock_timeout=20ms -c idle_in_transaction_session_timeout=2s
+accept: [pid-file-removed] # see README.md
 setup: for t in t1 t2 t3 t4; do /usr/lib/postgresql/15/bin/psql -h db1 -U postgres -c "create table if not exists $t (k int primary key, v int[])" || exit; done
 workload:
   kind: transactions
