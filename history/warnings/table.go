@@ -28,8 +28,8 @@ var findings = []Row{
 	},
 	{
 		Kind: PassesOnRetry, Result: Finding, OfProgram: true, Title: "Test passes only on another attempt",
-		Meaning: "An existing test failed, and passed when its framework retried it, or when zoobreak ran it without other tests or a listener.",
-		Remedy:  "Remove the retry to get a report of the first failure, or follow the warning. If that failure is harmless, accept the warning.",
+		Meaning: "An existing test failed, and passed when its framework retried it.",
+		Remedy:  "Remove the retry to get a report of the first failure. If that failure is harmless, accept the warning.",
 	},
 	{
 		Kind: history.PIDFileRemoved, Result: Finding, OfProgram: true, Title: "Restart blocked by a PID file",

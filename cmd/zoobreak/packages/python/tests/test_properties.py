@@ -27,6 +27,13 @@ def test_properties_that_no_test_has_are_named(project):
     assert warnings_of(project, "test_b.py::test_plain") == []
 
 
+def test_a_shadowed_property_leaves_the_tests_of_its_file_without_a_verdict(project):
+    project.write("test_a.py", always("twice") + always("twice") + MARKED)
+    project.write("test_b.py", MARKED)
+    out = project.hunt().stdout
+    assert "1 failed, 1 passed" in out and "no verdict: nothing checks the property twice" in out
+
+
 def test_plans_that_no_test_runs_are_named(project):
     project.write("test_a.py", MARKED)
     project.write("test_b.py", MARKED)

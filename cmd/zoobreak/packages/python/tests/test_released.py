@@ -128,5 +128,5 @@ def test_an_ordered_test_runs_alone_if_its_set_up_needs_that(project):
     """)
     project.write("test_0.py", "@pytest.mark.order(1)\ndef test_elsewhere(): pass")
     out = project.hunt().stdout
-    assert "1 failed, 2 passed" in out and "test_second ran alone in spite of its order" in out and "passes-on-retry" in out
+    assert "3 passed" in out and "test_second ran alone in spite of its order" in out
     assert "test_second has an order, but" in out and "test_0.py::test_elsewhere does not run before it" in out

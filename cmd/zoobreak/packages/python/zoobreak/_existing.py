@@ -56,8 +56,8 @@ def hunt(item: pytest.Item, can_join: Callable[[pytest.Item], bool], attempt: Ca
     if earlier and not depends and "without_faults" in result:
         result = together([*earlier, item])
     elif depends and result.get("without_faults") == "setup":  # its fixtures may count on a process of their own, as for a fixed port
-        doubt = f"{item.name} ran alone in spite of its order, because its set-up fails after the earlier tests"
-        alone = together([item], f"passes-on-retry={doubt}")
+        difference = f"{item.name} ran alone in spite of its order, because its set-up fails after the earlier tests"
+        alone = together([item], f"test-differs={difference}")
         result = result if "without_faults" in alone else alone
     if later and result.get("without_faults") == "teardown":  # that of a shared fixture may check what all tests have done
         result = together([*earlier, item, *later])

@@ -98,8 +98,13 @@ def _imported_from_conftest(folder: Path, patterns: tuple[str, ...]) -> frozense
     return frozenset(names)
 
 
-def idle_properties(items: list[pytest.Item], whole_files: bool) -> Iterator[str]:
-    """Warns of each property that has been defined in this process, and that no marked test has."""
+class IdleProperty(NamedTuple):
+    file: str
+    warning: str
+
+
+def idle_properties(items: list[pytest.Item], whole_files: bool) -> Iterator[IdleProperty]:
+    """Yields each property that has been defined in this process, and that no marked test has."""
     marked = [item for item in items if item.get_closest_marker("zoobreak")]
     checked = {id(_origin(f)) for item in {item.parent: item for item in marked}.values() for f in _checked_or_overridden(item)}
     nodes = list(dict.fromkeys(node for item in items for node in item.listchain() if isinstance(node, (pytest.Module, pytest.Class))))
@@ -113,11 +118,11 @@ def idle_properties(items: list[pytest.Item], whole_files: bool) -> Iterator[str
         if id(function) in checked or not (whole_files if file in test_files else marked):
             continue
         if id(function) in homes:
-            yield f"nothing checks the property {name}: no test of {homes[id(function)].nodeid} is marked zoobreak"
+            yield IdleProperty(file, f"nothing checks the property {name}: no test of {homes[id(function)].nodeid} is marked zoobreak")
         else:
             place = f" ({os.path.relpath(file)}:{code.co_firstlineno})" if code else ""
-            yield (f"nothing checks the property {name}{place} in this run: it must be a function with a name of its own "
-                   "in a marked test's module, class or conftest.py, or be imported there")
+            yield IdleProperty(file, f"nothing checks the property {name}{place} in this run: it must be a function with a name "
+                                     "of its own in a marked test's module, class or conftest.py, or be imported there")
 
 
 def _checked_or_overridden(item: pytest.Item) -> Iterator[Callable[..., object]]:

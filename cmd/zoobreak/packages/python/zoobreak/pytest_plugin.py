@@ -29,11 +29,12 @@ from ._inner import FIXTURE, FinalReports, Inner
 from ._options import CommandLine
 from ._output import keep_descriptors
 from ._plans import orphaned_plans, plans_of
-from ._scope import idle_properties, left_out, properties_of
+from ._scope import IdleProperty, idle_properties, left_out, properties_of
 from ._spelling import Spelling
 
 INNER_PLUGIN = "zoobreak-inner"  # the name under which Inner is registered
 COLLECTED = pytest.StashKey[list[pytest.Item]]()  # of the configuration: all tests, also those that are not selected
+IDLE = pytest.StashKey[list[IdleProperty]]()  # of the configuration
 # These decide which plugins a pytest has.
 PLUGIN_VARIABLES = ("PYTEST_PLUGINS", "PYTEST_DISABLE_PLUGIN_AUTOLOAD")
 
@@ -160,8 +161,9 @@ def pytest_collection_finish(session: pytest.Session) -> None:
                 node.own_markers[:] = [marker for marker in node.own_markers if marker.name != "skipif"]
     items = config.stash[COLLECTED]
     whole_files = not any("::" in argument for argument in config.args) and not config.getoption("lf", False)
+    config.stash[IDLE] = list(idle_properties(items, whole_files))
     show_doubts(config, [
-        *(f"{text} (property-untested)" for text in idle_properties(items, whole_files)),
+        *(f"{idle.warning} (property-untested)" for idle in config.stash[IDLE]),
         *(f"{text} (plan-untested)" for text in orphaned_plans(items, whole_files)),
     ])
 
@@ -257,6 +259,7 @@ def hunt_item(item: pytest.Item, options: Options, handover: _existing.Handover,
         *repeated("--checker", checker_of(item, options)),
         *options.hunt_flags(),
         *repeated("--warn=partly-tested", left_out(item)),
+        *repeated("--warn=property-untested", (idle.warning for idle in config.stash.get(IDLE, []) if idle.file == str(item.path))),
         *repeated("--warn", warnings),
     ]
     if options.scenario is None:

@@ -57,9 +57,7 @@ final class ExistingHunt {
         private final DeclaredOrder order;
         private final List<String> earlier;
         private final Handover handover;
-        /** Says what has been left out because the test fails with it. */
-        private final List<String> doubts = new ArrayList<>();
-        /** The same for settings of the build, whose failure is none of the program. */
+        /** Says what has been left out because the test fails with it even without faults, which is no failure of the program. */
         private final List<String> omissions = new ArrayList<>();
 
         Attempts(HuntedTest test, Simulated options, DeclaredOrder order, List<String> earlier) throws IllegalAccessException {
@@ -124,11 +122,11 @@ final class ExistingHunt {
         }
 
         private Result aloneAfter(Result failure) throws IOException, InterruptedException {
-            String doubt = "the test has run alone, because after the earlier tests of its class " + failure.headline()
+            String omission = "the test has run alone, because after the earlier tests of its class " + failure.headline()
                 + "; give @Simulated order = INDEPENDENT if each test needs its own JVM, or DEPENDENT if not";
-            doubts.add(doubt);
+            omissions.add(omission);
             Result result = attempt(Collections.emptyList());
-            doubts.remove(doubt);
+            omissions.remove(omission);
             return result;
         }
 
@@ -143,7 +141,6 @@ final class ExistingHunt {
             test.addProgram(hunt, own, options.env());
             handover.differences().forEach(difference -> hunt.warn("test-differs", difference));
             omissions.forEach(omission -> hunt.warn("test-differs", omission));
-            doubts.forEach(doubt -> hunt.warn("passes-on-retry", doubt));
             hunt.seeds(options.seeds());
             hunt.flags("--no-ensemble");
             hunt.set("with", options.threads() ? "threads" : "");
