@@ -2,6 +2,7 @@ package reports
 
 import (
 	"fmt"
+	"strconv"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
@@ -74,6 +75,8 @@ func detailText(f *history.Fact, path string) string {
 		return fmt.Sprintf("is granted a lease of %s, which lasts at least until %s", g.TTL, g.Since.Add(g.TTL))
 	case history.FinalCheckEnded:
 		return "sees the final check succeed"
+	case history.AssertionEvaluated:
+		return "evaluates the assertion " + strconv.Quote(g.Data)
 	case history.AssertionUnreadable:
 		return noted("has written an assertion that cannot be read", g.Error)
 	case history.RecoveryOverdue:
