@@ -128,7 +128,7 @@ func TestAnAssertionInAThreadFailsOnlyATestOfAFramework(t *testing.T) {
 		return
 	}
 	l.shell("/usr/bin/javac -d classes Asserts.java SimulatedTest.java")
-	const warning, finding = "warning: also without faults", "rule background-crash [bug]"
+	const warning, finding = "is violated, also without faults", "rule background-crash [bug]"
 	for command, want := range map[string]string{
 		"example.Asserts":                warning,
 		"zoobreak.SimulatedTest":         finding,

@@ -17,6 +17,7 @@ type statingProgram struct {
 	lines           []string
 	now, falseSince int // in seconds
 	holds, readable bool
+	everUnreadable  bool
 }
 
 // The faults of its scenario end at 10 s, and a condition then has 62 s.
@@ -36,6 +37,7 @@ func drawStatingProgram(r *rand.Rand) *statingProgram {
 			p.falseSince = p.now
 		}
 		p.lines, p.holds, p.readable = append(p.lines, "echo '"+line+"'"), holds, readable
+		p.everUnreadable = p.everUnreadable || !readable
 		p.sleep(1 + r.IntN(5))
 	}
 	p.sleep([]int{0, 20, 85}[r.IntN(3)])
@@ -69,7 +71,7 @@ func TestNoStatementIsDroppedInSilence(t *testing.T) {
 		case p.now <= faultsEnd:
 			says = `eventually "ok": (tested nothing|judged)`
 		}
-		if code == 0 && strings.Contains(r.out, `eventually "ok": tested nothing`) {
+		if code == 0 && (p.everUnreadable || strings.Contains(r.out, `eventually "ok": tested nothing`)) {
 			code = 2
 		}
 		seen[says] = true

@@ -1,6 +1,7 @@
 package main_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -14,8 +15,9 @@ func (l *libraryTest) assertUnhandled(texts ...string) {
 	for _, text := range texts {
 		assert.Contains(l, r.out+r.err, text)
 	}
-	assert.NotContains(l, r.out+r.err, "taken care of")
-	assert.Contains(l, r.out, "background-crash")
+	_, report, _ := strings.Cut(r.out, "FAIL") // the program's own output comes first
+	assert.NotRegexp(l, "background-crash.*taken care of", report)
+	assert.Contains(l, report, "background-crash")
 }
 
 func TestTheDeadTasksOfAnExecutorAreNamed(t *testing.T) {

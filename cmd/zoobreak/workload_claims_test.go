@@ -90,7 +90,11 @@ func TestAHuntSaysWhetherItCanShowALostWrite(t *testing.T) {
 		{syncedRedis + noFaults + setupOnce + strings.Replace(redisSet, "add: ", "add: redis-cli -h redis1 get schema | grep 1 && ", 1), "it was not established"},
 	} {
 		r := hunt(c.file, "--seeds", "1..1")
-		assert.Zero(t, r.code, "%s\n%s%s", c.file, r.out, r.err)
+		code := exitNothing
+		if strings.HasPrefix(c.want, cannot) {
+			code = exitUnknown
+		}
+		assert.Equal(t, code, r.code, "%s\n%s%s", c.file, r.out, r.err)
 		assert.Regexp(t, c.want, r.out, c.file)
 		assert.Equal(t, c.want != "", strings.Contains(r.out, "warning:"), "%s\n%s", c.file, r.out)
 		assert.Equal(t, !strings.HasPrefix(c.want, cannot), strings.Contains(r.out, "Checked: lost writes"), "%s\n%s", c.file, r.out)
@@ -178,7 +182,7 @@ func TestALockMustGetAHolderBesideAWorkload(t *testing.T) {
 	}
 	for call, code := range map[string]int{"flock": 0, "mkdir": 1} {
 		holders := "  - {name: w, server: true, count: 2, volumes: [/shared], command: sh lock.sh " + call + "}\n"
-		file := strings.Replace(syncedRedis, "duration", holders+"duration", 1) + "faults: {kinds: [kill], roles: w}\n" + redisSet
+		file := strings.Replace(syncedRedis, "duration", holders+"duration", 1) + "faults: {kinds: [kill], roles: w}\naccept: [cannot-show-loss]\n" + redisSet
 		_, zoobreak := programsIn(t, map[string]string{"lock.sh": shellLock, "locks.yaml": file})
 		r := zoobreak("hunt", "--workers", "1", "--seeds", "1..4", "--shrink", "0", "locks.yaml")
 		assert.Equal(t, code, r.code, r.out+r.err)

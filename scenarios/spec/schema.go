@@ -54,7 +54,7 @@ func schema() object {
 			"workload":        described("clients of the servers, with their checks and a final read", workloadSchema()),
 			"checker":         described("a command that runs outside the simulation, and has properties of the tree", command()),
 			"check":           described("a command that runs once after recovery, and fails the run unless it succeeds", command()),
-			"checks":          described("all makes findings of the optional rules, which otherwise give warnings", oneOf([]string{"all", "default"})),
+			"checks":          described("all makes findings of the rules that not every system promises", oneOf([]string{"all", "default"})),
 			"actions":         described("what operators do while faults happen: commands, or signals to a server", list(actionSchema())),
 			"with":            described("faults that are not drawn by default", list(oneOf(settings.ModeNames()))),
 			"writes":          described("nodes whose data a background writer keeps changing", list(text())),
