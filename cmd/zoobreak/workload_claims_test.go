@@ -90,9 +90,9 @@ func TestAHuntSaysWhetherItCanShowALostWrite(t *testing.T) {
 		{syncedRedis + noFaults + setupOnce + strings.Replace(redisSet, "add: ", "add: redis-cli -h redis1 get schema | grep 1 && ", 1), "it was not established"},
 	} {
 		r := hunt(c.file, "--seeds", "1..1")
-		code := exitNothing
+		code := 0
 		if strings.HasPrefix(c.want, cannot) {
-			code = exitUnknown
+			code = 2
 		}
 		assert.Equal(t, code, r.code, "%s\n%s%s", c.file, r.out, r.err)
 		assert.Regexp(t, c.want, r.out, c.file)
