@@ -42,6 +42,7 @@ type Rules struct {
 	RealUserAndPaths       bool // programs see the real user, capabilities and core, and the real paths, times, modes and order of files
 	NullPointersIgnored    bool // a system call that must store its result at a null pointer succeeds
 	ExitedClientsStay      bool // a client that exits because it has lost ZooKeeper is not restarted
+	PytestHidesErrors      bool // an error that a client's own code logs under pytest is not in its output
 	NoAuxiliaryVector      bool // neither prctl nor /proc gives the auxiliary vector, and its AT_EXECFN may be the resolved path
 	IdenticalHosts         bool // all hosts have the same clocks, process ids and ports, and a Go guest keeps its boot id
 

@@ -50,6 +50,7 @@ func For(engine int) Rules {
 		RealUserAndPaths:       until(7),
 		NullPointersIgnored:    until(8),
 		ExitedClientsStay:      until(13),
+		PytestHidesErrors:      until(13),
 		NoAuxiliaryVector:      until(13),
 		IdenticalHosts:         until(7),
 

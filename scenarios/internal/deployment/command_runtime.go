@@ -54,6 +54,9 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 		cover.Instrument(p)
 	}
 	p.WarmsUp = d.warmsUp() && slices.Contains(d.scenario.System.CalledRoles(), role.Name)
+	if !d.plan.Rules.PytestHidesErrors && slices.Contains(p.Args, "--zoobreak-inner") {
+		p.Env = append(slices.Clip(p.Env), "ZOOBREAK_PRINTS_ERRORS=1") // each write can switch threads, so the plan decides
+	}
 	c := d.config(spec, role, p)
 	if spec.Supervisor != nil {
 		d.supervise(&c, spec, role)

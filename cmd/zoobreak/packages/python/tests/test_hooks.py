@@ -141,3 +141,37 @@ def test_a_dropped_job_and_a_listener_of_a_cache_fail_the_test(project):
     """)
     out = project.hunt().stdout
     assert "2 failed" in out and "KeyError: 'lost'" in out
+
+
+CATCHES = """
+    import logging, time
+    from kazoo.client import KazooClient
+
+    @pytest.mark.zoobreak
+    def test_it(zoobreak_client):
+        zk, failures = KazooClient(zoobreak_client.connect_string, timeout=4), FAILURES
+        zk.start_async().wait()
+        while zoobreak_client.running():
+            try:
+                try:
+                    zk.exists("/")
+                except Exception:
+                    failures["exists"] += 1
+            except Exception:
+                logging.exception("the round has failed")
+            time.sleep(0.5)
+"""
+
+
+@pytest.mark.parametrize("failures, result", [("{}", "KeyError in test_it"), ("{'exists': 0}", "1 passed")])
+def test_a_programming_error_that_the_test_logs_after_a_fault_is_a_finding(project, failures, result):
+    pytest.importorskip("kazoo")
+    project.write("test_a.py", CATCHES.replace("FAILURES", failures))
+    assert result in project.pytest("--zoobreak-seeds=2", "--zoobreak-shrink=0", "--zoobreak-no-neighbors").stdout
+
+
+@pytest.mark.parametrize("is_asked", ["", "1"])
+def test_a_logged_error_is_printed_only_if_the_plan_asks(project, is_asked):
+    project.write("test_a.py", "import logging\ndef test_it(): logging.getLogger('a').info('%s', KeyError('lost'))")
+    done = project.pytest("-s", "--zoobreak-inner", "test_a.py::test_it", ZOOBREAK_INSTANCE="1", ZOOBREAK_PRINTS_ERRORS=is_asked)
+    assert ("KeyError: 'lost'" in done.stdout) == bool(is_asked)

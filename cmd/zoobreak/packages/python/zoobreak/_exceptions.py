@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import functools
 import logging
+import os
 import sys
 import threading
 import traceback
@@ -91,12 +92,14 @@ class _FirstFactory:
 def watch_log() -> None:
     """pytest drops the log of a pass. The factory of records stays a class, because programs derive their own from it."""
     initialize: Callable[..., None] = logging.LogRecord.__init__
-    factory = _FirstFactory()
+    factory, prints_errors = _FirstFactory(), os.environ.pop("ZOOBREAK_PRINTS_ERRORS", None)
 
     @functools.wraps(initialize)
     def initialize_and_look(self: logging.LogRecord, /, *arguments: object, **keywords: object) -> None:
         initialize(self, *arguments, **keywords)
         observe(functools.partial(_look_at_record, self, sys._getframe(1).f_code, factory))
+        if prints_errors:
+            observe(functools.partial(_print_caught_error, self))
 
     setattr(logging.LogRecord, "__init__", initialize_and_look)
 
@@ -113,6 +116,18 @@ def _look_at_record(record: logging.LogRecord, maker: CodeType, first_factory: _
             report("logged", error, heading)
         else:
             report("logged-2", error, heading, aside=True)
+
+
+def _print_caught_error(record: logging.LogRecord) -> None:
+    """Prints an error of the language itself that the user's code has logged, so that it is judged as in any other program."""
+    parts = [*(record.exc_info or ()), record.msg, *(record.args if isinstance(record.args, tuple) else ())]
+    error = next((part for part in parts if isinstance(part, Exception)), None)
+    is_of_language = type(error).__module__ == "builtins" and not isinstance(error, (AssertionError, OSError))
+    if error is None or not is_of_language or not is_users(record.pathname):
+        return
+    heading = [record.msg.partition("\n")[0]] if isinstance(record.msg, str) else []
+    stack = [f'  File "{f.f_code.co_filename}", line {line}, in {f.f_code.co_name}' for f, line in traceback.walk_tb(error.__traceback__)]
+    emit_aside("\n".join(["", *heading, *stack, f"{type(error).__name__}: " + message_of(error).partition("\n")[0]]))
 
 
 # The ids of the futures whose exceptions are unread, each with whether concurrent.futures.wait has looked at it.
