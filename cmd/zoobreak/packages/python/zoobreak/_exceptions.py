@@ -104,10 +104,15 @@ def watch_log() -> None:
     setattr(logging.LogRecord, "__init__", initialize_and_look)
 
 
+def _error_of(record: logging.LogRecord) -> BaseException | None:
+    error = record.exc_info[1] if isinstance(record.exc_info, tuple) and len(record.exc_info) == 3 else None
+    return error if isinstance(error, BaseException) else None
+
+
 def _look_at_record(record: logging.LogRecord, maker: CodeType, first_factory: _FirstFactory) -> None:
     """What the user's own code logs it has handled, unless that is an assertion."""
-    error = record.exc_info[1] if isinstance(record.exc_info, tuple) and len(record.exc_info) == 3 else None
-    if not isinstance(error, BaseException) or not (record.name == "asyncio" or _is_of_user(error)):
+    error = _error_of(record)
+    if error is None or not (record.name == "asyncio" or _is_of_user(error)):
         return
     if isinstance(error, AssertionError) or not is_users(record.pathname):
         heading = record.msg if isinstance(record.msg, str) else ""  # any other object is formatted only if a handler wants it
@@ -120,8 +125,7 @@ def _look_at_record(record: logging.LogRecord, maker: CodeType, first_factory: _
 
 def _print_caught_error(record: logging.LogRecord) -> None:
     """Prints an error of the language itself that the user's code has logged, so that it is judged as in any other program."""
-    parts = [*(record.exc_info or ()), record.msg, *(record.args if isinstance(record.args, tuple) else ())]
-    error = next((part for part in parts if isinstance(part, Exception)), None)
+    error = _error_of(record)
     is_of_language = type(error).__module__ == "builtins" and not isinstance(error, (AssertionError, OSError))
     if error is None or not is_of_language or not is_users(record.pathname):
         return
