@@ -79,7 +79,8 @@ func (o *orphan) asksInParallel(client int, until uint64) bool {
 func (o *orphan) wentWithSession(failed *history.Op, n *Ephemeral) bool {
 	x := o.index()
 	session := x.Session(n.Session)
-	if !o.judgesPrograms() || session.Expired == nil || n.Deleted == Endless {
+	isGuest := slices.ContainsFunc(o.Facts, func(f history.Fact) bool { return f.Kind == history.Dialed && f.Client == failed.Client })
+	if !isGuest || failed.Kind == history.Release && !o.judgesPrograms() || session.Expired == nil || n.Deleted == Endless {
 		return false
 	}
 	var connected time.Duration

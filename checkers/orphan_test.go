@@ -192,7 +192,7 @@ func TestOrphanOfAFailedUnlock(t *testing.T) {
 func TestANodeThatGoesWithItsSessionIsNoOrphan(t *testing.T) {
 	expiresAfter := func(contact time.Duration) func(*story) {
 		return func(s *story) {
-			s.fact(history.Census, 0, history.Fact{Guest: &history.Guest{HoldRules: true}})
+			s.fact(history.Dialed, 0, history.Fact{Client: 1, Guest: &history.Guest{ZooKeeper: true}})
 			connection := &history.Detail{}
 			s.did(history.Op{Client: 1, Kind: history.Wire, Name: history.Handshake, Session: sessionOf(1), Detail: connection}, history.OK)
 			s.asks(1, "/lock/n-0", 1, history.Fail, nil)
