@@ -208,6 +208,6 @@ def test_exceptions_that_nobody_handles_are_quoted(project):
             zoobreak.reachable("the end")
     """)
     out = project.hunt().stdout
-    assert "1 passed" in out and "taken care of" not in out
-    for text in "AssertionError: in a callback", "OSError: in a future", "OSError: in a task":
+    assert "1 failed" in out and "OSError in handled" not in out
+    for text in "AssertionError in check", "OSError: in a future", "OSError in poll":
         assert text in out

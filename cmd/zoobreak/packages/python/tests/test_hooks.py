@@ -117,7 +117,7 @@ def test_a_record_is_reported_aside_once_the_first_factory_is_dropped(project, f
     assert re.findall(r"test-exception (\S+)", declared) == [event]
 
 
-def test_a_dropped_job_and_a_listener_of_a_cache_fail_the_test(project):
+def test_a_dropped_job_and_a_listener_of_a_cache_are_reported(project):
     pytest.importorskip("kazoo")
     project.write("test_a.py", PROGRAM + """
     from kazoo.client import KazooClient
@@ -140,7 +140,8 @@ def test_a_dropped_job_and_a_listener_of_a_cache_fail_the_test(project):
         time.sleep(3)
     """)
     out = project.hunt().stdout
-    assert "2 failed" in out and "KeyError: 'lost'" in out
+    assert "1 failed, 1 passed" in out and "FAILED test_a.py::test_listener" in out
+    assert re.search("also without faults: .* KeyError: 'lost'", out), "in an existing test that is a note"
 
 
 CATCHES = """
