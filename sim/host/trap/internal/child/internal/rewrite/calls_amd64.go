@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/binary"
 	"slices"
-	"syscall"
 
 	"github.com/zoobreak/zoobreak/sim/host/trap/internal/child/internal/symbols"
 )
@@ -19,10 +18,11 @@ const syscallCode = "\x0f\x05"
 const returnFromSignal = "\x0f\x00\x00\x00" + syscallCode
 
 // foreseen are the calls for which a forecast may have an answer. A site whose number is another constant is left alone.
+// The numbers are Linux's, which package syscall has only there.
 var foreseen = []uint32{
-	syscall.SYS_READ, syscall.SYS_WRITE, syscall.SYS_RECVFROM, syscall.SYS_SENDTO, syscall.SYS_FUTEX,
-	syscall.SYS_POLL, syscall.SYS_SELECT, syscall.SYS_PSELECT6, syscall.SYS_CLOSE,
-	syscall.SYS_EPOLL_CREATE1, syscall.SYS_EPOLL_CTL, syscall.SYS_EPOLL_WAIT, syscall.SYS_EPOLL_PWAIT,
+	0, 1, 45, 44, 202, 186, // read, write, recvfrom, sendto, futex, gettid
+	7, 23, 270, 3, // poll, select, pselect6, close
+	291, 233, 232, 281, // epoll_create1, epoll_ctl, epoll_wait, epoll_pwait
 }
 
 // addLibraryCalls adds the sites of all functions. The cold part of a function is another one that jumps back into it, so the
