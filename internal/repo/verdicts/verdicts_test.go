@@ -49,8 +49,10 @@ func TestVerdictsInTierA(t *testing.T) {
 func TestVerdictsInTierB(t *testing.T) {
 	slowtest.Rebuilds(t)
 	const acquiresOnlyInFurtherRuns, failsOnlyInAControlRun, crashesAtAGoodbye = "284633057", "95925787", "95925957"
-	const panicsOnlyInAControlRun = "900338159"
-	usual := strings.Join([]string{"1..8", acquiresOnlyInFurtherRuns, failsOnlyInAControlRun, crashesAtAGoodbye, panicsOnlyInAControlRun}, ",")
+	const panicsOnlyInAControlRun, relapsesWithoutFaults = "900338159", "60282523"
+	usual := strings.Join([]string{
+		"1..8", acquiresOnlyInFurtherRuns, failsOnlyInAControlRun, crashesAtAGoodbye, panicsOnlyInAControlRun, relapsesWithoutFaults,
+	}, ",")
 	inGo("B", allFaults).check(t, numbers(t, usual, 800))
 }
 

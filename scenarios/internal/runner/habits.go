@@ -96,13 +96,18 @@ func (w *world) patienceForHabits(ops int) time.Duration {
 	return w.patienceWith(0)
 }
 
-// awaitRelapses gives a condition that has turned false during the wait its usual time to come to hold.
+// awaitRelapses gives a condition that has turned false during the wait its usual time to come to hold. It ends as soon as
+// all hold, because the writer has stopped, and a run that learns habits would miss those that follow it.
 func (w *world) awaitRelapses() error {
-	if w.scenario.Properties == nil || w.plan.Rules.ShortPatience || len(w.plan.Habits.For) == 0 {
+	if w.scenario.Properties == nil || w.plan.Rules.ShortPatience {
 		return nil
 	}
-	if left := w.scenario.Properties.RemainingForRelapses(w.look().sorted, w.now()); left > 0 {
-		return w.pass(left)
+	remaining := func() time.Duration { return w.scenario.Properties.RemainingForRelapses(w.look().sorted, w.now()) }
+	since := w.now()
+	for end := since.Add(remaining()); w.now() < end && remaining() > 0; {
+		if err := w.pass(min(max(awaitStep, w.now().Sub(since)), end.Sub(w.now()))); err != nil {
+			return err
+		}
 	}
 	return nil
 }
