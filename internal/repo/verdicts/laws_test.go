@@ -135,8 +135,10 @@ func (h hunt) brokenWithoutFinding(k Kind) law {
 	return misdeedsFail
 }
 
+// brokenBySilence allows a program to give up where the manual does: in a long outage, or at a fault after the usual duration.
 func (h hunt) brokenBySilence(k Kind) law {
-	if !h.truth.isCertain(k) || traces[k].rules != "" && h.lists("excused", k) {
+	hasGivenUp := k == Quits && h.says(`giving up .* before it was told to stop`)
+	if !h.truth.isCertain(k) || hasGivenUp || traces[k].rules != "" && h.lists("excused", k) {
 		return ""
 	}
 	return noSilence
