@@ -18,7 +18,7 @@ import (
 // it; a process that wants it from its first instant sets it itself.
 const Godebug = "randseednop=0"
 
-// heapLimit is how many bytes of objects may pile up before a collection.
+// heapLimit is how many bytes of objects may pile up before a collection, unless over half of them are live.
 const heapLimit = 256 << 20
 
 // own takes hold of what is process-wide and would make one run differ from the next:
@@ -88,16 +88,19 @@ func (r *keyedReader) Read(p []byte) (int, error) {
 // collector runs the garbage collector where nobody can notice: while all programs wait.
 type collector struct {
 	calls  int
-	sample [1]metrics.Sample
+	sample [2]metrics.Sample
 }
 
 func (c *collector) atQuiescence() {
 	if c.calls++; c.calls%256 != 0 {
 		return
 	}
-	c.sample[0].Name = "/memory/classes/heap/objects:bytes"
+	c.sample[0].Name, c.sample[1].Name = "/memory/classes/heap/objects:bytes", "/gc/heap/live:bytes"
 	metrics.Read(c.sample[:])
-	if c.sample[0].Value.Uint64() > heapLimit {
+	if isDue(c.sample[0].Value.Uint64(), c.sample[1].Value.Uint64()) {
 		runtime.GC()
 	}
 }
+
+// isDue lets the limit grow with what the last collection has left. With a fixed one, a long history would be scanned at every look.
+func isDue(objects, live uint64) bool { return objects > max(heapLimit, 2*live) }
