@@ -10,6 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/regression"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
 // A check that relies on a variable which clients share sees nothing if they are processes. No analysis finds every such
@@ -23,7 +24,8 @@ func (h *goTest) notShared() []string {
 	if names := changedCaptures(h.program); len(names) > 0 {
 		const text = "the program changes %s, of which each client has its own copy; a check that relies on sharing that has seen nothing"
 		w := regression.Warning(warnings.VariableNotShared, strings.Join(names, ", "), text, strings.Join(names, ", "))
-		if h.second != nil { // the test has not chosen processes
+		// A test that itself asks for processes is written for them, and the source alone cannot show that a check is blind.
+		if h.second != nil || h.settings.Origin(processesSetting).Source == settings.Test {
 			w.Kind = warnings.PartlyTested
 		}
 		h.warn(w)
