@@ -98,6 +98,9 @@ func failedAttempts(g *held.Process, requests []*history.Op, from, to uint64) (a
 // Reconnecting returns the running clients whose attempts to connect have all failed since the service has been back, until that
 // has lasted for the patience. It leaves out one that dials without a pause, which is a finding already. The history must be sorted.
 func Reconnecting(l *history.Log, now clock.Instant, patience time.Duration) (clients []int) {
+	if !hasDialedSinceFaults(l) { // most runs, which are spared an index
+		return nil
+	}
 	atMoment(l, now, func(m *moment) {
 		if m.calm == clock.Never || now.Sub(m.calm) >= patience {
 			return
@@ -173,4 +176,9 @@ func reportStorm(r *checkers.Result, client int, storm []*history.Op) {
 func changesState(op *history.Op) bool {
 	code, known := wire.ParseOpCode(op.Name)
 	return known && code.IsWrite() && op.Status == history.OK
+}
+
+func hasDialedSinceFaults(l *history.Log) bool {
+	healed := slices.IndexFunc(l.Facts, func(f history.Fact) bool { return f.Kind == history.Healed })
+	return slices.ContainsFunc(l.Facts[healed+1:], func(f history.Fact) bool { return f.Kind == history.Dialed })
 }

@@ -14,8 +14,9 @@ import (
 )
 
 const (
-	// cheapOps is for the engine rule ShortPatience: a run waits out a long backoff only until it has had so many further operations.
-	cheapOps = 20_000
+	// A run waits out a long backoff only until it has had so many further operations. A loop without a pause would otherwise
+	// fill a gigabyte. The second limit is for the engine rule ShortPatience.
+	affordableOps, cheapOps = 100_000, 20_000
 	// writerStart is how long programs may need to follow the background writer when that goes on.
 	writerStart = 2 * time.Second
 )
@@ -84,7 +85,7 @@ func (w *world) patienceWith(backoff time.Duration) time.Duration {
 // patienceForHabits adds the usual pause of the slowest habit, which may follow a backoff. Ops are those of the wait so far.
 func (w *world) patienceForHabits(ops int) time.Duration {
 	switch {
-	case !w.plan.Rules.ShortPatience:
+	case !w.plan.Rules.ShortPatience && ops < affordableOps:
 		var gap clock.Span
 		for _, h := range w.plan.Habits.For {
 			gap = max(gap, h.Gap)
