@@ -23,6 +23,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"bench/leads", "is a program that reads findings"},
 	{"bench/loop", "is a program that measures processor time"},
 	{"bench/raft", "is a program that runs a compiler and hunts"},
+	{"bench/realtime", "is a user's program, which runs as a real process"},
 	{"bench/reported", "is a program that runs package managers, a compiler and hunts"},
 	{"bench/recipes", "is a program that runs tests"},
 	{"bench/recipes/coord", "is a user's code, which runs as a guest"},

@@ -6,7 +6,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/held"
-	"github.com/zoobreak/zoobreak/wire"
 )
 
 // fewFaults is how many may have fired for each to count as a cause. Such a plan is usually shrunk, and so needs them all.
@@ -47,11 +46,6 @@ func (c *chooser) raceOf(f *history.Fact) []uint64 {
 // about the subject.
 func (c *chooser) racesElsewhere(f *history.Fact) bool {
 	return c.Subject != "" && len(c.tree.itemNodes) > 0 && !c.tree.holdsItem(f.Hosts.Race.Rival.Path)
-}
-
-// holdsItem reports whether a path is a node of an item, or the parent of one.
-func (t *tree) holdsItem(p string) bool {
-	return slices.ContainsFunc(t.itemNodes, func(n wire.Path) bool { return string(n) == p || string(parent(n)) == p })
 }
 
 // holdsOfSubject returns Cause.Holds.

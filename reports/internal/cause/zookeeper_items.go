@@ -241,3 +241,8 @@ func (c *chooser) lastLook(last change) (found *history.Op) {
 func (c *chooser) namesItem(op *history.Op) bool {
 	return slices.ContainsFunc(c.pathsOf(op), func(p string) bool { return slices.Contains(c.tree.itemNodes, wire.Path(p)) })
 }
+
+// holdsItem reports whether a path is a node of an item, or the parent of one.
+func (t *tree) holdsItem(p string) bool {
+	return slices.ContainsFunc(t.itemNodes, func(n wire.Path) bool { return string(n) == p || string(parent(n)) == p })
+}
