@@ -50,6 +50,7 @@ func run(ctx context.Context, c config) error {
 	for ctx.Err() == nil {
 		if err := campaign(ctx, c, o); err != nil {
 			c.log.Printf("the election begins anew: %v", err)
+			time.Sleep(200 * time.Millisecond) // while ZooKeeper is down, each attempt fails at once
 		}
 	}
 	return nil
