@@ -48,14 +48,16 @@ func (w *world) awaitHabits() (err error) {
 	return nil
 }
 
-// showHabits runs for as long as it takes to learn them.
+// showHabits runs for as long as it takes to learn them, if that is affordable.
 func (w *world) showHabits(load *steadyWrites) error {
-	since, armed, long := w.now(), w.sim.ArmedAt(), habits.LongLearning
+	since, armed, long, ops := w.now(), w.sim.ArmedAt(), habits.LongLearning, len(w.log.Ops)
 	if w.plan.Rules.ShortPatience {
 		long = habits.FormerLongLearning
 	}
 	err := load.pass(max(habits.LeastLearning, armed.Add(time.Duration(w.plan.Habits.LearnUntil)).Sub(since)))
-	if left := since.Add(long).Sub(w.now()); err == nil && left > 0 && w.traffic().HasSeldomWork(since.Add(writerStart)) {
+	expectedOps := float64(len(w.log.Ops)-ops) * long.Seconds() / w.now().Sub(since).Seconds()
+	isAffordable := w.plan.Rules.ShortPatience || expectedOps < affordableOps
+	if left := since.Add(long).Sub(w.now()); err == nil && left > 0 && isAffordable && w.traffic().HasSeldomWork(since.Add(writerStart)) {
 		err = load.pass(left)
 	}
 	return err
