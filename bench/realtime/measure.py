@@ -21,8 +21,8 @@ def plan_with(count: int) -> str:
     for fault in faults:
         if fault["kind"] != "reset":
             fault["for"] = "2s"
-    duration = f"{2 + count * INTERVAL}s"
-    return json.dumps({"version": 1, "scenario": "program", "servers": 3, "clients": 2, "duration": duration, "ops": [], "faults": faults})
+    world = {"version": 1, "scenario": "program", "servers": 3, "clients": 2, "session_timeout": "4s", "ops": []}
+    return json.dumps({**world, "duration": f"{2 + count * INTERVAL}s", "faults": faults})
 
 
 def cpu_seconds() -> float:

@@ -175,4 +175,4 @@ def test_a_programming_error_that_the_test_logs_after_a_fault_is_a_finding(proje
 def test_a_logged_error_is_printed_only_if_the_plan_asks(project, is_asked):
     project.write("test_a.py", "import logging\ndef test_it(): logging.getLogger('a').error('failed', exc_info=KeyError('lost'))")
     done = project.pytest("-s", "--zoobreak-inner", "test_a.py::test_it", ZOOBREAK_INSTANCE="1", ZOOBREAK_PRINTS_ERRORS=is_asked)
-    assert ("KeyError: 'lost'" in done.stdout) == bool(is_asked)
+    assert ("\nfailed\nKeyError: 'lost'" in done.stdout) == bool(is_asked)
