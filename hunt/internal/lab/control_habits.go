@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers/habits"
@@ -21,7 +22,11 @@ const habitsGrain = 2 * time.Minute
 
 func controlHabits(r *Runner, m made) (trial.Result, error) {
 	out := m.Result.Outcome
-	if out == nil || m.Saved != nil || len(judge.StoppedHabits(out)) == 0 && !judge.HasCeasedCalls(out) {
+	if out == nil || m.Saved != nil {
+		return m.Result, nil
+	}
+	// The control runs are long, and change nothing for a test that accepts every stopped habit.
+	if hasStopped := len(judge.StoppedHabits(out)) > 0 && !slices.Contains(m.Accepted, habits.Rule); !hasStopped && !judge.HasCeasedCalls(out) {
 		return m.Result, nil
 	}
 	plan, err := r.withoutFaults(m.Trial)

@@ -26,6 +26,8 @@ type release struct {
 	pytest bool
 	// libraries says that it has sample projects for the Java and Python libraries.
 	libraries bool
+	// accepts is a true finding of today's checks in its sample program, which the changelog tells such a test to accept.
+	accepts string
 	// hunts has, for each rule that its sample programs break, the files of those programs.
 	hunts map[string][]string
 }
@@ -39,7 +41,8 @@ var releases = []*release{
 	{commit: "8a812f80", samples: "8a812f80", processes: true, pytest: true, hunts: map[string][]string{
 		"registered-once": {"worker.py"}, "set-lost": {"replica.yaml"},
 	}},
-	{commit: "f92b9bcd", samples: "f92b9bcd", processes: true, hunts: map[string][]string{
+	// The clients of its lock end for good at their first error.
+	{commit: "f92b9bcd", samples: "f92b9bcd", processes: true, accepts: "habit-stopped", hunts: map[string][]string{
 		"internal": {"lists.yaml"}, "final-check": {"operator.yaml"},
 	}},
 	{commit: "c028389b", samples: "c028389b", processes: true, hunts: map[string][]string{

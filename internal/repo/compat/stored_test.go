@@ -140,6 +140,9 @@ func programPasses(t *testing.T, r *release) {
 		require.NoError(t, execute(dir, "sed", "-i.orig", "s/go tool zoobreak/go run tool/", "cmd"))
 	}
 	command := []string{"bash", "cmd"}
+	if r.accepts != "" {
+		command = []string{"env", "ZOOBREAK_ACCEPT=" + r.accepts, "bash", "cmd"}
+	}
 	if r.processes {
 		needProcesses(t)
 		command = offline(command...)
