@@ -208,6 +208,7 @@ func (r *seeds) observe(like trial.Trial, try planner.Try) (observation, error) 
 		return observation{}, err
 	}
 	seen := observation{x.Observed, try.Run, x.Outcome}
-	seen.Failed = r.config.reportsAny(x.Outcome) // a worker that has crashed cannot say so, and none knows what is accepted
+	// A worker that has crashed cannot say that, and none knows what is accepted.
+	seen.Failed = r.config.reportsAny(x.Outcome) || len(x.FailedControls) > 0
 	return seen, nil
 }

@@ -26,7 +26,7 @@ type Result struct {
 	Questions scenarios.Questions `json:"questions,omitzero"`
 	// Variation is that of the run, if a control run counts in place of the first.
 	Variation scenarios.Variation `json:"-"`
-	// FailedControls are the control runs of a run of the search that have findings to report. The seed judges their plans too.
+	// FailedControls are the control runs of a run of a seed that have findings to report. The seed judges their plans too.
 	FailedControls []FailedControl `json:"-"`
 	// KilledGuests says that a failing run has ended an incarnation of a Go function.
 	KilledGuests bool `json:"killed_guests,omitempty"`

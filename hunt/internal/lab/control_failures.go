@@ -17,7 +17,7 @@ func (m *made) noteFailure(plan *scenarios.Plan, control *outcome.Outcome) {
 	i := slices.IndexFunc(findings, func(f outcome.Finding) bool { return verdict.Reported(m.Accepted, f, false) })
 	switch {
 	case i < 0:
-	case m.Purpose == trial.Search:
+	case m.Purpose == trial.Search, m.Purpose == trial.Observe, m.Purpose == trial.Repeat:
 		m.Result.FailedControls = append(m.Result.FailedControls, trial.FailedControl{Plan: plan, Finding: findings[i]})
 	case m.Purpose == trial.Saved:
 		judge.QuoteControl(m.Result.Outcome, findings[i])
