@@ -21,11 +21,11 @@ func (h *goTest) notShared() []string {
 	if !h.settings.Processes {
 		return nil
 	}
-	if names := changedCaptures(h.program); len(names) > 0 {
+	if names, areOfPackage := changedCaptures(h.program); len(names) > 0 {
 		const text = "the program changes %s, of which each client has its own copy; a check that relies on sharing that has seen nothing"
 		w := regression.Warning(warnings.VariableNotShared, strings.Join(names, ", "), text, strings.Join(names, ", "))
-		// A test that itself asks for processes is written for them, and the source alone cannot show that a check is blind.
-		if h.second != nil || h.settings.Origin(processesSetting).Source == settings.Test {
+		// A test asks for processes so that each client has its own package variables. One that has not chosen them is not to blame.
+		if h.second != nil || areOfPackage && h.settings.Origin(processesSetting).Source == settings.Test {
 			w.Kind = warnings.PartlyTested
 		}
 		h.warn(w)
@@ -34,14 +34,17 @@ func (h *goTest) notShared() []string {
 }
 
 // changedCaptures returns the variables from outside a function that its source seems to change. It follows the calls of
-// functions in the same file.
-func changedCaptures(program func(*Process)) []string {
-	var c captures
-	if function := sourceOfProgram(program); function != nil {
-		c.search(function)
+// functions in the same file. It also reports whether all are package variables.
+func changedCaptures(program func(*Process)) (names []string, areOfPackage bool) {
+	function, file := sourceOfProgram(program)
+	if function == nil {
+		return nil, false
 	}
+	var c captures
+	c.search(function)
 	slices.Sort(c.names)
-	return slices.Compact(c.names)
+	names = slices.Compact(c.names)
+	return names, !slices.ContainsFunc(names, func(name string) bool { return file.Scope.Lookup(name) == nil })
 }
 
 type captures struct {
