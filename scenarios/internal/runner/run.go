@@ -62,7 +62,7 @@ func Run(s *resolved.Scenario, p *resolved.Plan, o Options) (out *outcome.Outcom
 }
 
 // runSessions starts a run in one way after the other, until one has an outcome. After a wrong forecast it begins again
-// without forecasts, which is not held against the snapshot.
+// without forecasts, and the snapshot stays in use.
 func runSessions(s *resolved.Scenario, p *resolved.Plan, o Options) (out *outcome.Outcome, clean bool) {
 	hasForecasts := o.forecasts != nil && !o.forecasts.Wrong
 	for o.tape = range o.sessions(s, p) {
