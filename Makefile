@@ -223,6 +223,9 @@ bin/zoobreak:
 bin/lint:
 	go build -C internal/repo/lint -o $(CURDIR)/$@ .
 
+# The examples show one finding each, or pass, under the faults that they ask for.
+examples examples-tier-b examples-frameworks examples-maven etcd etcd-bugs grpc field: export ZOOBREAK_WITHOUT = thorough,kills,pauses
+
 examples: bin/lint
 	$(QUICK) $(COUNT_SKIPS) sh -c 'for module in $(EXAMPLES); do (cd examples/$$module && ../../bin/lint ./... && go test -json -short ./...) || exit 1; done'
 ifdef ALL

@@ -37,7 +37,7 @@ func (x *Run) recordAsked(s *scenarios.Scenario, faults []outcome.FaultCount) {
 	ownKinds := !s.Production && s.Test == nil // a stand-in does not know what its test has chosen
 	asked := map[string]outcome.Totals{}
 	for _, f := range faults {
-		if patterns.Asked(f.Pattern, fault.Kind(f.Kind), ownKinds) {
+		if patterns.Asked(f.Pattern, fault.Kind(f.Kind), ownKinds) && !scenarios.IsUnasked(s, f.Pattern, fault.Kind(f.Kind)) {
 			t := asked[f.Kind]
 			t.Add(f)
 			asked[f.Kind] = t

@@ -26,7 +26,7 @@ func (s *Scenario) Draw(seed uint64) *Plan {
 	if first := s.FirstPlan; first != nil {
 		return first(seed)
 	}
-	return s.drawFirst(planner.Try{Run: planner.Run{Seed: seed}}).plan
+	return s.forSeed(seed).drawFirst(planner.Try{Run: planner.Run{Seed: seed}}).plan
 }
 
 // draw draws a plan for an engine. Apart from its faults, it is the plan that the engine itself drew, because the class

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -12,6 +13,9 @@ import (
 func SparesClients(s *Scenario) bool {
 	const samples = 20
 	if !s.unknownGuests || s.Faults.Max == 0 || s.Servers == 0 || s.service().traits().Serves {
+		return false
+	}
+	if s.addsByDefault(settings.Kills) {
 		return false
 	}
 	kills := func(c fault.Clause) bool { return c.Pattern == "kills" }

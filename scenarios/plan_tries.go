@@ -59,6 +59,11 @@ func OutlineOf(s *Scenario, p *Plan) planner.Outline {
 }
 
 func (s *Scenario) drawTry(t planner.Try) *Plan {
+	if t.OfRoot { // it serves the strong seeds of its root too
+		s = s.strengthened()
+	} else {
+		s = s.forSeed(t.Seed)
+	}
 	var d *draft
 	switch {
 	case t.Pattern == planner.Habits:
@@ -192,6 +197,9 @@ func (s *Scenario) hasLeaderPattern() bool {
 // observing says what the run of a plan observes.
 func (b *binding) observing(o Observer) runner.Observing {
 	s := b.scenario
+	if o.Fully {
+		s = s.strengthened()
+	}
 	observing := runner.Observing{Report: o.Report, Unguarded: o.Fully && b.aimsAtRequests(), WarmUp: o.Fully && b.mayBranchWarm()}
 	observing.Steps = observing.Unguarded && s.Settings.Has(settings.Thorough)
 	observing.StepsUntil = patterns.LatestStop(s.Duration)

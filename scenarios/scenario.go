@@ -48,7 +48,8 @@ type Scenario struct {
 	// GoFailures is set if the clients are real processes of a Go test. It returns the failed assertions and data races of a run.
 	GoFailures func(*history.Log) *outcome.Finding
 
-	added patterns.Story // the Story as AddStory alone would have made it
+	added       patterns.Story // the Story as AddStory alone would have made it
+	killsGuests bool           // KillGuests was called
 
 	Name    string
 	Summary string

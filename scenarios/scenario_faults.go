@@ -63,7 +63,10 @@ func (s *Scenario) Without(kinds ...fault.Kind) {
 
 // KillGuests kills and restarts guests, mostly just after they have acquired a lock or sent a write. A Go function can be
 // killed in tier B only.
-func (s *Scenario) KillGuests() { s.AddStory(patterns.Kills(s.Faults, s.unknownGuests)) }
+func (s *Scenario) KillGuests() {
+	s.AddStory(patterns.Kills(s.Faults, s.unknownGuests))
+	s.killsGuests = true
+}
 
 // SkewGuests makes the clocks of guests run at other rates, stand still, and show other times; likewise.
 func (s *Scenario) SkewGuests() { s.AddStory(patterns.Clocks(s.Faults, s.unknownGuests)) }

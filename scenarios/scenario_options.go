@@ -20,7 +20,7 @@ func (s *Scenario) isThorough() bool { return s.Settings.Has(settings.Thorough) 
 
 // LacksThorough reports whether that switch would add runs to the scenario.
 func LacksThorough(s *Scenario) bool {
-	return !s.isThorough() && s.unknownGuests && s.Production && s.Faults.Max > 0
+	return !s.isThorough() && !s.addsByDefault(settings.Thorough) && s.unknownGuests && s.Production && s.Faults.Max > 0
 }
 
 // expects reports whether the test expects some violation of a rule. Name is that of a property, or empty.

@@ -18,10 +18,12 @@ func Apply(s *Scenario, x settings.Resolved) error {
 	for _, mode := range settings.Modes {
 		if x.Has(mode.Name) && !before.Has(mode.Name) {
 			s.addMode(mode)
+		} else if before.Has(mode.Name) && !x.Has(mode.Name) && x.Omits(mode.Name) {
+			s.removeMode(mode.Name)
 		}
 	}
-	for _, kind := range x.Without {
-		s.Without(fault.Kind(kind))
+	for _, kind := range x.OmittedKinds() {
+		s.Without(kind)
 	}
 	if x.Expect != "" {
 		s.Expected = verdict.Pattern(x.Expect).Selects

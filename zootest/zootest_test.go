@@ -23,6 +23,7 @@ import (
 const victimsOnly = "ZOOTEST_VICTIMS"
 
 func TestMain(m *testing.M) {
+	slowtest.ShortHunts()
 	if os.Getenv(victimsOnly) == "" {
 		os.Exit(m.Run())
 	}

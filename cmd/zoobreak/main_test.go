@@ -29,6 +29,7 @@ var update = flag.Bool("update", false, "rewrite the golden files")
 var binary string
 
 func TestMain(m *testing.M) {
+	slowtest.ShortHunts()
 	if os.Getenv(leaksEnv)+os.Getenv(greetingEnv) != "" {
 		program.MainWith(leaks()...)
 		return

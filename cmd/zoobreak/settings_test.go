@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -120,7 +121,7 @@ func resultsOfFrontEnd(t *testing.T, script string) []string {
 	tests, err2 := os.Executable()
 	require.NoError(t, errors.Join(err, err2))
 	c := exec.Command("sh", "-c", "chmod +x zoobreak; PATH=$PWD:/usr/bin:$PATH; mkdir -p zoobreak-plans/other; : >zoobreak-plans/other/p.json\n"+script)
-	c.Dir, c.Env = dir, append(os.Environ(), "BINARY="+binary, "PACKAGES="+packages, "TESTS="+tests)
+	c.Dir, c.Env = dir, slices.Concat(os.Environ(), slowtest.TrueDefaults, []string{"BINARY=" + binary, "PACKAGES=" + packages, "TESTS=" + tests})
 	out, err := c.CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	results, err := os.ReadFile(filepath.Join(dir, "results"))

@@ -26,23 +26,25 @@ const (
 	DiskErrors     = "disk-errors"
 )
 
-// Mode is a group of faults that are drawn only on request.
+// Mode is a group of faults that a test can ask for.
 type Mode struct {
 	Name  string
 	Needs Needs
 	Kinds []fault.Kind // that it adds to the scenario's
 	// Verdict says that its faults fire only with the mode, also in a saved plan. So findings store it.
 	Verdict bool
+	// Default says that strong seeds have it unasked. The setting without then takes its name.
+	Default bool
 }
 
 const ofClients = Programs | Servers | ControlledClients
 
 // Modes are in the order in which they are applied, on which plans depend.
 var Modes = []Mode{
-	{Name: Thorough, Needs: Programs},
+	{Name: Thorough, Needs: Programs, Default: true},
 	{Name: Threads, Needs: Programs},
-	{Name: Pauses, Needs: ofClients},
-	{Name: Kills, Needs: ofClients},
+	{Name: Pauses, Needs: ofClients, Default: true},
+	{Name: Kills, Needs: ofClients, Default: true},
 	{Name: Clocks, Needs: ofClients},
 	{Name: Slowness, Needs: ofClients},
 	{Name: Moves, Needs: Programs | Servers | OnlyZooKeeper},

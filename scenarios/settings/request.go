@@ -114,6 +114,7 @@ func (r Request) Resolve(base Settings) (x Resolved, err error) {
 	}
 	x.AddIf(x.thorough, Thorough)
 	x.thorough = false
+	x.reconcileModes(base)
 	if x.For != 0 && x.Origin("seeds").Source <= x.Origin("for").Source {
 		x.Seeds = ""
 	} else {
@@ -173,7 +174,8 @@ func (x *Resolved) take(row Row, e Entry) (bool, error) {
 	if row.Name == "with" && ModeOf(e.Value).Verdict {
 		row.Affects |= Verdict
 	}
-	x.taken = append(x.taken, taken{e, row.Affects, row.Text(x.Settings) != before})
+	isIdle := row.Name == "without" && ModeOf(alone.String()).Default && x.Facts&Programs == 0
+	x.taken = append(x.taken, taken{e, row.Affects, row.Text(x.Settings) != before && !isIdle})
 	return true, err
 }
 

@@ -99,18 +99,18 @@ var Rows = []Row{
 		field: func(s *Settings) value { return date{&s.Date} },
 	},
 	{
-		Name: "with", Help: "add modes of faults, such as thorough, kills, pauses or threads", sample: "moves",
+		Name: "with", Help: "give every seed these modes of faults, such as threads, clocks or kills", sample: "moves",
 		Affects: Draws, MoreIsHarsher: true, Needs: OwnTest, needsOf: needsOfMode,
 		field: func(s *Settings) value { return names{&s.With, CheckMode, strings.ToLower} },
 	},
 	{
-		Name: "thorough", Help: "add the mode thorough: what production can do over minutes",
+		Name: "thorough", Help: "make every seed strong",
 		Affects: Draws, Needs: OwnTest | Programs,
 		field: func(s *Settings) value { return toggle{&s.thorough} },
 	},
 	{
-		Name: "without", Help: "leave out kinds of fault, such as expire", sample: "expire",
-		Affects: Draws, Needs: OwnTest, needsOf: needsOfKind,
+		Name: "without", Help: "leave out kills, pauses or thorough, or a kind of fault such as expire", sample: "expire",
+		Affects: Draws, needsOf: needsOfKind,
 		field: func(s *Settings) value { return names{&s.Without, checkKind, foldKind} },
 	},
 	{

@@ -271,7 +271,7 @@ func foldKind(name string) string {
 
 // checkKind admits a custom fault that this program does not know: the tests of another package may register it.
 func checkKind(name string) error {
-	if _, known := fault.Describe(fault.Kind(name)); known || fault.Kind(name).Foreign() {
+	if _, known := fault.Describe(fault.Kind(name)); known || fault.Kind(name).Foreign() || ModeOf(name).Default {
 		return nil
 	}
 	var all []string
@@ -281,7 +281,10 @@ func checkKind(name string) error {
 	return fmt.Errorf("no fault is called %q; see: zoobreak list faults%s", name, suggestion(name, all))
 }
 
-func needsOfKind(name string) Needs { return Registered.If(fault.Kind(name).Foreign()) }
+// needsOfKind lets every scenario omit a default mode, since one that lacks it already does what is asked.
+func needsOfKind(name string) Needs {
+	return OwnTest.If(name != "" && !ModeOf(name).Default) | Registered.If(fault.Kind(name).Foreign())
+}
 
 var packageName = regexp.MustCompile(`^[\pL\pN_$]+(\.[\pL\pN_$]+)*$`)
 

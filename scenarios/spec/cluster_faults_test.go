@@ -5,13 +5,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
 func TestAClusterGetsTheSameFaultsAsItsFile(t *testing.T) {
 	t.Parallel()
-	fromFile, _, err := spec.Read([]byte(`{"with": ["pauses", "kills", "clocks", "server-clocks", "disk-errors", "disk-damage"], "roles": [
+	fromFile, _, err := readShort([]byte(`{"with": ["pauses", "kills", "clocks", "server-clocks", "disk-errors", "disk-damage"], "roles": [
 		{"name": "store", "server": true, "count": 3, "disk": true, "command": "sleep 9"},
 		{"name": "proxy", "server": true, "command": "sleep 9"},
 		{"name": "app", "count": 2, "command": "sleep 9"}]}`))

@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
 func TestTheDateOfAFileIsInItsPlans(t *testing.T) {
@@ -18,7 +17,7 @@ func TestTheDateOfAFileIsInItsPlans(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "dated.yaml")
 	dateOrError := func(date string) string {
 		require.NoError(t, os.WriteFile(name, []byte("roles: [{name: a, command: sleep 1}]\ndate: "+date), 0o666))
-		s, _, err := spec.ReadFile(name)
+		s, _, err := readShortFile(name)
 		if err != nil {
 			return err.Error()
 		}

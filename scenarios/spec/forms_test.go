@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
 const oneRole = "roles:\n  - name: a\n    command: sleep 1\n"
@@ -77,7 +76,7 @@ func TestAVariableThatStaysLiteralGetsAWarning(t *testing.T) {
 	} {
 		file := filepath.Join(t.TempDir(), "mine.yaml")
 		require.NoError(t, os.WriteFile(file, []byte("roles:\n  - {name: a, "+fields+"}\n"), 0o666))
-		_, f, err := spec.ReadFile(file)
+		_, f, err := readShortFile(file)
 		require.NoError(t, err, fields)
 		if want == "" {
 			assert.Empty(t, f.Warnings(), fields)

@@ -14,7 +14,6 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -57,7 +56,7 @@ func shellScenario(t *testing.T, text string) *scenarios.Scenario {
 	realproc.Need(t)
 	file := filepath.Join(t.TempDir(), "system.yaml")
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o666))
-	s, _, err := spec.ReadFile(file)
+	s, _, err := readShortFile(file)
 	require.NoError(t, err)
 	return s
 }

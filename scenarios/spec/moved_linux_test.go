@@ -15,7 +15,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -59,7 +58,7 @@ func runIn(t *testing.T, dir string, engine int) *outcome.Outcome {
 }
 
 func replayIn(t *testing.T, dir string, engine int, saved *recorded.Checkout) *outcome.Outcome {
-	s, _, err := spec.ReadFile(dir + "/test.yaml")
+	s, _, err := readShortFile(dir + "/test.yaml")
 	require.NoError(t, err)
 	p := s.Draw(1)
 	p.Engine, p.Faults, p.Checkout = engine, nil, saved

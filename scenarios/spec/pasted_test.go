@@ -6,8 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
 func TestAPastedFileIsReadOrItsDamageIsNamed(t *testing.T) {
@@ -33,7 +31,7 @@ func TestAQuotedNumberIsANumberOnlyWhereNoTextCanStand(t *testing.T) {
 	assert.Equal(t, []int{3, 2, 2}, []int{s.Service.Roles[0].Count, s.Service.Roles[1].Count, s.Faults.Max})
 	assert.Equal(t, []string{"sleep", "010"}, s.Service.Roles[1].Command.Args)
 
-	s, _, err = spec.Read([]byte(`{"name": "7", "roles": [{"name": "a", "count": "2", "disk": "true", "command": "sleep 1"}]}`))
+	s, _, err = readShort([]byte(`{"name": "7", "roles": [{"name": "a", "count": "2", "disk": "true", "command": "sleep 1"}]}`))
 	require.NoError(t, err)
 	assert.Equal(t, []any{"7", 2, true}, []any{s.Name, s.Roles[0].Count, s.Roles[0].Disk})
 	_, err = readYAML(t, oneRole+"    count: \"two\"\n")

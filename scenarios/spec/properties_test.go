@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -22,7 +21,7 @@ const huntedFile = "SPEC_TEST_HUNTED_FILE"
 // The hunt runs in a child process, because a test cannot read its own log.
 func TestPropertiesOfRealProcesses(t *testing.T) {
 	if file := os.Getenv(huntedFile); file != "" {
-		s, _, err := spec.ReadFile(file)
+		s, _, err := readShortFile(file)
 		require.NoError(t, err)
 		kept := zootest.Always("kept", nothingIsDeleted)
 		zootest.HuntScenario(t, s, kept, zootest.Accept("always: kept", "it is meant to fail"), zootest.NoFaults())

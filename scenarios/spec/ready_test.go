@@ -9,8 +9,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
 func TestTheFormsOfReady(t *testing.T) {
@@ -77,7 +75,7 @@ func TestWarningsAboutTheStart(t *testing.T) {
 	} {
 		file := filepath.Join(t.TempDir(), "mine.yaml")
 		require.NoError(t, os.WriteFile(file, []byte(twoRoles+rest), 0o666))
-		_, f, err := spec.ReadFile(file)
+		_, f, err := readShortFile(file)
 		require.NoError(t, err, rest)
 		if want == "" {
 			assert.Empty(t, f.Warnings(), rest)

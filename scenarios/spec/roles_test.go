@@ -12,14 +12,13 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
 func readYAML(t *testing.T, text string) (*scenarios.Scenario, error) {
 	realproc.Need(t)
 	file := filepath.Join(t.TempDir(), "mine.yaml")
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o666))
-	s, _, err := spec.ReadFile(file)
+	s, _, err := readShortFile(file)
 	return s, err
 }
 
@@ -95,7 +94,7 @@ func TestAMistakeInARoleHasItsLine(t *testing.T) {
 }
 
 func TestOurOwnVariablesNeedNoShell(t *testing.T) {
-	s, _, err := spec.Read([]byte(`{"name": "x", "roles": [{"name": "a", "command": "echo ${ZOOKEEPER} n${ZOOBREAK_INSTANCE}"}, {"name": "b", "command": "echo ${HOME}"}]}`))
+	s, _, err := readShort([]byte(`{"name": "x", "roles": [{"name": "a", "command": "echo ${ZOOKEEPER} n${ZOOBREAK_INSTANCE}"}, {"name": "b", "command": "echo ${HOME}"}]}`))
 	require.NoError(t, err)
 	assert.Equal(t, []string{"echo", "${ZOOKEEPER}", "n${ZOOBREAK_INSTANCE}"}, s.Roles[0].Command.Args)
 	assert.Equal(t, "sh", s.Roles[1].Command.Args[0])

@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
@@ -26,7 +25,7 @@ func TestGuessesAimAtTheReplyThatAServerLostByChance(t *testing.T) {
 	for faults, allowed := range map[string]bool{"": true, "faults: {kinds: [kill]}": false} {
 		file := filepath.Join(t.TempDir(), "s.yaml")
 		require.NoError(t, os.WriteFile(file, []byte(system+faults), 0o666))
-		s, _, err := spec.ReadFile(file)
+		s, _, err := readShortFile(file)
 		require.NoError(t, err)
 		p := s.Draw(4)
 		p.Faults = nil

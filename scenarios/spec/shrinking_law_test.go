@@ -11,7 +11,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
 // Shrinking weakens and replaces faults, but tries no plan that the test would not allow.
@@ -23,7 +22,7 @@ func TestCandidatesHaveOnlyAllowedFaults(t *testing.T) {
   - {name: user, count: 2, command: sleep 1000}
 faults: {kinds: [slowlink, kill, pause], spare: [store]}
 `), 0o666))
-	s, _, err := spec.ReadFile(file)
+	s, _, err := readShortFile(file)
 	require.NoError(t, err)
 	withLimits, without := 0, 0
 	for seed := range uint64(20) {

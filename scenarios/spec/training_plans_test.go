@@ -12,7 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
 // trainingDigest covers many names, because the name of a scenario decides which patterns shape its training plan.
@@ -43,7 +42,7 @@ func TestTrainingPlansOfReleasedEnginesStayTheSame(t *testing.T) {
 	} {
 		file := filepath.Join(t.TempDir(), "x.yaml")
 		require.NoError(t, os.WriteFile(file, []byte(c.file), 0o644))
-		s, _, err := spec.ReadFile(file)
+		s, _, err := readShortFile(file)
 		require.NoError(t, err, c.file)
 		assert.Equal(t, c.digest, trainingDigest(s), c.file)
 	}

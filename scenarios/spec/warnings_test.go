@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 )
 
 // assertWarnings takes YAML files, each with a part of its warning, or "" if it has none.
@@ -19,7 +18,7 @@ func assertWarnings(t *testing.T, files map[string]string) {
 	for text, want := range files {
 		file := filepath.Join(t.TempDir(), "mine.yaml")
 		require.NoError(t, os.WriteFile(file, []byte(text), 0o666))
-		_, f, err := spec.ReadFile(file)
+		_, f, err := readShortFile(file)
 		require.NoError(t, err, text)
 		if want == "" {
 			assert.Empty(t, f.Warnings(), text)

@@ -16,7 +16,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/spec"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -24,7 +23,7 @@ import (
 // besideZooKeeper has the servers 1 to 3 of ZooKeeper, the brokers 4 and 5, and the database 6.
 func besideZooKeeper(t *testing.T, faults string) *scenarios.Scenario {
 	realproc.Need(t)
-	s, _, err := spec.Read(fmt.Appendf(nil, `{"zookeeper": 3, "faults": %s, "roles": [
+	s, _, err := readShort(fmt.Appendf(nil, `{"zookeeper": 3, "faults": %s, "roles": [
 		{"name": "broker", "server": true, "count": 2, "depends_on": "zookeeper", "command": "sleep 99"},
 		{"name": "db", "server": true, "command": "sleep 99"}]}`, faults))
 	require.NoError(t, err)
@@ -84,7 +83,7 @@ func TestAPropertyKnowsWhichServerOwnsANode(t *testing.T) {
 		return
 	}
 	const file = `{"zookeeper": 3, "roles": [{"name": "broker", "server": true, "count": 2, "command": ["/usr/bin/python3", "-c", %q]}]}`
-	s, _, err := spec.Read(fmt.Appendf(nil, file, chrootedBroker))
+	s, _, err := readShort(fmt.Appendf(nil, file, chrootedBroker))
 	require.NoError(t, err)
 	var nodes []tree.Stored
 	for _, path := range []wire.Path{"/", "/imported", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"} {

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 const modulePath = "github.com/zoobreak/zoobreak"
@@ -85,6 +86,7 @@ var (
 )
 
 func TestMain(m *testing.M) {
+	slowtest.ShortHunts()
 	flag.Parse()
 	scratch, err := os.MkdirTemp("", "compat")
 	if err == nil {

@@ -17,6 +17,7 @@ import (
 var zoobreak string
 
 func TestMain(m *testing.M) {
+	slowtest.ShortHunts()
 	if os.Getenv(asCurl) != "" {
 		if err := curl(os.Args[1:]); err != nil {
 			fmt.Fprintln(os.Stderr, err)

@@ -29,6 +29,7 @@ var (
 )
 
 func TestMain(m *testing.M) {
+	slowtest.ShortHunts()
 	flag.Parse()
 	if *binaries == "" {
 		dir, err := os.MkdirTemp("", "verdicts")
@@ -184,7 +185,7 @@ func (site *project) hunt(t *testing.T, p program) hunt {
 	c.Dir = site.dir
 	c.Env = append(c.Environ(), "PUPPET="+string(script), "PUPPET_TRUTH="+site.witness.dir, "ZOOBREAK_NO_NEIGHBORS=1")
 	if p.Stays {
-		c.Env = append(c.Env, "ZOOBREAK_WITHOUT=quietend")
+		c.Env = append(c.Env, "ZOOBREAK_WITHOUT=quietend,"+slowtest.DefaultModes)
 	}
 	output, err := c.CombinedOutput()
 	require.NotNil(t, c.ProcessState, "%v", err)

@@ -65,6 +65,17 @@ func IsOfStory(c fault.Clause) bool {
 	return p != nil && p.inStory
 }
 
+// ModeOf returns kills or pauses for a fault that needs that mode, and otherwise "".
+func ModeOf(pattern string, kind fault.Kind) string {
+	c := fault.Clause{Pattern: pattern, Kind: kind}
+	for _, p := range []*Pattern{clientKills, clientPauses} {
+		if p.drew(c) || simple.drew(c) && slices.Contains(p.Kinds, kind) {
+			return p.Name
+		}
+	}
+	return ""
+}
+
 // IsBesideStory reports whether a fault kills or pauses a client because the test has asked for that, but is not from the story.
 func IsBesideStory(c fault.Clause) bool {
 	return (simple.drew(c) || stops.drew(c)) && c.NeedsOwnClient()

@@ -92,6 +92,10 @@
         <version>3.5.3</version>
         <configuration>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <environmentVariables>
+            <!-- These tests are not about the default faults. -->
+            <ZOOBREAK_WITHOUT>thorough,kills,pauses</ZOOBREAK_WITHOUT>
+          </environmentVariables>
         </configuration>
       </plugin>
       <plugin>

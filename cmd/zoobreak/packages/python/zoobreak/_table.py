@@ -23,11 +23,11 @@ SETTINGS = {
     "date": (
         "date", "what wall clocks show when a run begins (2026-01-01)"),
     "with": (
-        "names", "add modes of faults, such as thorough, kills, pauses or threads"),
+        "names", "give every seed these modes of faults, such as threads, clocks or kills"),
     "thorough": (
-        "", "add the mode thorough: what production can do over minutes"),
+        "", "make every seed strong"),
     "without": (
-        "names", "leave out kinds of fault, such as expire"),
+        "names", "leave out kills, pauses or thorough, or a kind of fault such as expire"),
     "longest-outage": (
         "time", "the longest that a fault lasts; giving up within it is a finding"),
     "no-faults": (

@@ -1,0 +1,87 @@
+package scenarios
+
+import (
+	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
+	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
+)
+
+// A strong seed has the default modes of faults, besides those that the test has asked for. A short seed has only the latter.
+
+// IsStrong reports whether a seed of the scenario is strong. That depends only on its number and on the test's settings.
+func IsStrong(s *Scenario, seed uint64) bool {
+	return HasStrongSeeds(s) && (s.isThorough() || defaults.IsStrongSeed(seed))
+}
+
+// HasStrongSeeds reports whether the first seeds are strong. It is false for a test that has turned off all default modes, even
+// if it asks for some of them again.
+func HasStrongSeeds(s *Scenario) bool {
+	isOn := func(m settings.Mode) bool { return m.Default && !s.Settings.Omits(m.Name) }
+	return s.takesDefaultModes() && slices.ContainsFunc(settings.Modes, isOn)
+}
+
+// takesDefaultModes is false for built-in scenarios, for a test that has chosen its kinds of faults, and for programs that
+// must finish, which a restart would begin again.
+func (s *Scenario) takesDefaultModes() bool {
+	mustFinish := s.System != nil && len(s.finishingRoles()) > 0
+	return s.Settings.Facts&settings.OwnTest != 0 && s.unknownGuests && s.Production && s.Faults.Max > 0 && !mustFinish
+}
+
+// asksFor reports whether the test itself has turned a mode on.
+func (s *Scenario) asksFor(mode string) bool {
+	return s.Settings.Has(mode) || mode == settings.Kills && s.killsGuests
+}
+
+// addsByDefault reports whether strong seeds have a mode that the test has not asked for.
+func (s *Scenario) addsByDefault(name string) bool {
+	mode := settings.ModeOf(name)
+	if !mode.Default || s.asksFor(name) || s.Settings.Omits(name) || !s.takesDefaultModes() {
+		return false
+	}
+	return mode.Needs&^(Facts(s)|settings.Programs) == 0
+}
+
+// strengthened returns the scenario that draws the plans of strong seeds.
+func (s *Scenario) strengthened() *Scenario {
+	strong := *s
+	strong.Settings.With = slices.Clone(s.Settings.With)
+	for _, mode := range settings.Modes {
+		if s.addsByDefault(mode.Name) {
+			strong.Settings.AddIf(true, mode.Name)
+			strong.addMode(mode)
+		}
+	}
+	return &strong
+}
+
+// forSeed returns the scenario that draws the plans of a seed.
+func (s *Scenario) forSeed(seed uint64) *Scenario {
+	if IsStrong(s, seed) {
+		return s.strengthened()
+	}
+	return s
+}
+
+// IsUnasked reports whether a fault kills or pauses a client only because its seed is strong.
+func IsUnasked(s *Scenario, pattern string, kind fault.Kind) bool {
+	mode := patterns.ModeOf(pattern, kind)
+	return mode != "" && s.takesDefaultModes() && !s.asksFor(mode)
+}
+
+// removeMode takes the faults of a mode out of the Story again.
+func (s *Scenario) removeMode(mode string) {
+	without := func(story patterns.Story) patterns.Story {
+		if story == nil {
+			return nil
+		}
+		return func(key rng.Key) []fault.Clause {
+			return slices.DeleteFunc(slices.Clone(story(key)), func(c fault.Clause) bool { return c.Pattern == mode })
+		}
+	}
+	s.Story, s.added = without(s.Story), without(s.added)
+	s.killsGuests = s.killsGuests && mode != settings.Kills
+}
