@@ -207,6 +207,12 @@ func (r *seeds) observe(like trial.Trial, try planner.Try) (observation, error) 
 	if err != nil {
 		return observation{}, err
 	}
+	if x.Observed.CannotStartTwice { // its warning names a line only if the run has call sites
+		t.Keep, t.Fresh = t.Keep|trial.History|t.Of.Sites, true
+		if again, err := r.runner.Run(t); err == nil && again.Observed.CannotStartTwice {
+			x = again
+		}
+	}
 	seen := observation{x.Observed, try.Run, x.Outcome}
 	// A worker that has crashed cannot say that, and none knows what is accepted.
 	seen.Failed = r.config.reportsAny(x.Outcome) || len(x.FailedControls) > 0

@@ -64,7 +64,7 @@ func (c *Config) repeatIn(runs []judgedRun, whole seedResult, observed []observa
 func (c *Config) addObserved(r *seedResult, o observation) {
 	out := o.outcome
 	shared := sharedRun{Name: fmt.Sprint(out.Scenario, o.run), Ledger: judge.Entries(out), Warnings: doubtsOf(out)}
-	if len(shared.Ledger) == 0 {
+	if len(shared.Ledger) == 0 && !o.CannotStartTwice {
 		return
 	}
 	shared.Ledger = slices.Clone(shared.Ledger)
@@ -95,7 +95,8 @@ func (c *Config) reportsAny(out *outcome.Outcome) bool {
 }
 
 func doubtsOf(out *outcome.Outcome) []history.Warning {
-	return slices.DeleteFunc(slices.Clone(out.Warnings), func(w history.Warning) bool { return !warnings.IsOfProgram(w) })
+	isOther := func(w history.Warning) bool { return !warnings.IsOfProgram(w) && !judge.CannotStartTwice(w) }
+	return slices.DeleteFunc(slices.Clone(out.Warnings), isOther)
 }
 
 // addShared counts the observing runs of a seed that no earlier seed has had.

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -85,7 +86,7 @@ func (s *Summary) failingWarnings(scenario string) (kinds []history.WarningKind)
 // markRare makes notes of the warnings that would leave a scenario without a verdict, if only a few of its runs have them.
 func (s *Summary) markRare() {
 	for i, w := range s.Warnings {
-		if warnings.ResultOf(w.Kind) == warnings.NoVerdict && !isOfHunt(w) {
+		if warnings.ResultOf(w.Kind) == warnings.NoVerdict && !isOfHunt(w) && !judge.CannotStartTwice(w.Warning) { // one run has that for all
 			s.Warnings[i].Rare = !verdict.TooMany(w.Runs, s.tallyOf(w.Scenario).counts.Runs)
 		}
 	}

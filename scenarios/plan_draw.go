@@ -216,7 +216,11 @@ func (d *draft) settingsKey(seed uint64) rng.Key {
 	if s.DrawSettings != nil || s.Knobs || s.Modes {
 		seeds = seedsPerSettings
 	}
-	return rng.New((max(seed, 1) - 1) / seeds).Of(s.Name).Of("root")
+	key := rng.New((max(seed, 1) - 1) / seeds).Of(s.Name).Of("root")
+	if n := s.startupOf(seed); n > 0 {
+		return key.Of("start-up").Int(n)
+	}
+	return key
 }
 
 // drawRoot is called when the plan has its faults. One with a fault during the start-up has nothing to share.

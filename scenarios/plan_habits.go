@@ -32,7 +32,7 @@ func (b *binding) mayAwaitHabits() bool {
 // drawForHabits draws the plan that shows the habits, or the one that waits for them.
 func (s *Scenario) drawForHabits(t planner.Try) *Plan {
 	if t.OfRoot {
-		p := s.drawFor(t, false, func(*patterns.System) patterns.Drawn { return patterns.Drawn{} }).plan
+		p := s.forTry(t).drawFor(t, false, func(*patterns.System) patterns.Drawn { return patterns.Drawn{} }).plan
 		p.Faults, p.Lasting = []fault.Clause{}, nil // Scenario.Fix may have added some
 		p.Habits = &habits.Wait{LearnUntil: clock.Span(habits.UsualLearning)}
 		return p

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
+	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
@@ -64,6 +65,49 @@ func (s *Scenario) forSeed(seed uint64) *Scenario {
 		return s.strengthened()
 	}
 	return s
+}
+
+// forTry returns the scenario that draws the plan of a try. The observing runs of a root serve its strong seeds too.
+func (s *Scenario) forTry(t planner.Try) *Scenario {
+	if t.WithoutKills {
+		spared := *s
+		spared.Settings.Without = append(slices.Clip(s.Settings.Without), settings.Kills)
+		s = &spared
+	}
+	if t.OfRoot {
+		return s.strengthened()
+	}
+	return s.forSeed(t.Seed)
+}
+
+// isQuietRestart reports whether a plan only shows if a test that has not asked for kills can start twice.
+func (b *binding) isQuietRestart() bool {
+	isOther := func(c fault.Clause) bool { return c.Pattern != patterns.QuietRestart }
+	return len(b.plan.Faults) > 0 && !slices.ContainsFunc(b.plan.Faults, isOther) && !b.scenario.asksFor(settings.Kills)
+}
+
+// RemoveUnaskedPauses takes the pauses of a strong seed out of a plan, and reports whether it had any. It leaves those of a test
+// that has asked for pauses, or that fails on notes.
+func RemoveUnaskedPauses(s *Scenario, p *Plan) bool {
+	if !s.addsByDefault(settings.Pauses) || s.Settings.Strict || !slices.ContainsFunc(p.Faults, patterns.IsPause) {
+		return false
+	}
+	p.Faults = slices.DeleteFunc(slices.Clone(p.Faults), patterns.IsPause)
+	return true
+}
+
+// startupOf says which of several start-ups a seed has, from 0. Only the seeds of a pull request have more than that of their
+// root, because later roots bring their own. A JVM's start costs as much as many runs.
+func (s *Scenario) startupOf(seed uint64) uint64 {
+	const seedsPerStartup, seedsPerJavaStartup = 4, 8
+	varies := s.Settings.Facts&settings.OwnTest != 0 && s.unknownGuests && s.Service != noService
+	switch {
+	case !varies || seed > defaults.SeedsPerRoot || s.Settings.Omits(settings.Thorough) && !s.isThorough():
+		return 0
+	case s.runsJava():
+		return (max(seed, 1) - 1) / seedsPerJavaStartup
+	}
+	return (max(seed, 1) - 1) / seedsPerStartup
 }
 
 // IsUnasked reports whether a fault kills or pauses a client only because its seed is strong.

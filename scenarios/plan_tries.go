@@ -54,20 +54,18 @@ func OutlineOf(s *Scenario, p *Plan) planner.Outline {
 		Exists: true, AtEnsemble: p.AimsAtZooKeeper, AtClasses: slices.ContainsFunc(p.Faults, atClass),
 		AtRecovery:               slices.ContainsFunc(p.Faults, patterns.AimsAtRecovery),
 		AtTriggers:               atTriggers || slices.ContainsFunc(p.Faults, lostreply.IsFault),
+		HasUnaskedKills:          s.addsByDefault(settings.Kills) && slices.ContainsFunc(p.Faults, patterns.KillsClient),
 		ClientsFollowLateServers: b.startsServersLate() && b.kind.guestClients, MayBranchWarm: b.mayBranchWarm(),
 	}
 }
 
 func (s *Scenario) drawTry(t planner.Try) *Plan {
-	if t.OfRoot { // it serves the strong seeds of its root too
-		s = s.strengthened()
-	} else {
-		s = s.forSeed(t.Seed)
+	if t.Pattern == planner.Habits {
+		return s.drawForHabits(t)
 	}
+	s = s.forTry(t)
 	var d *draft
 	switch {
-	case t.Pattern == planner.Habits:
-		return s.drawForHabits(t)
 	case t.OfRoot:
 		d = s.drawObserving(t)
 	case t.Pattern == "":

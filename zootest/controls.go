@@ -6,8 +6,8 @@ import "github.com/zoobreak/zoobreak/scenarios/settings"
 // goroutines. Saved plans keep their faults.
 func NoFaults() Option { return func(h *goTest) { h.settings.NoFaults = true } }
 
-// Thorough adds what production can do, at any time before the end: faults after minutes, host names and failing lookups,
-// a minority that stays away, slow threads and half-open connections. Later releases may add more. Kills and pauses of clients are separate.
+// Thorough makes every seed strong. A strong seed kills and pauses clients, and has what production can do over minutes: host names
+// and failing lookups, a minority that stays away, slow threads and half-open connections. Later releases may add more.
 func Thorough() Option { return Setting("with", settings.Thorough) }
 
 // SlowThreads lets one thread of a program be late by tens of milliseconds while its others run, which shows races inside one

@@ -49,7 +49,7 @@ func (j *judge) collect(log *history.Log, out *outcome.Outcome) {
 	view := *log
 	view.End = cmp.Or(log.End, &history.End{}) // the histories of early releases have none
 	outsideChecks := len(j.run.Suspects) + len(view.End.ProvokedCrashes) + len(view.End.RepeatedErrors)
-	if len(j.run.Faults)+outsideChecks == 0 && !slices.ContainsFunc(slices.Concat(out.Checks, j.run.Optional), hasEntries) {
+	if len(j.run.Faults)+outsideChecks == 0 && !j.run.QuietRestart && !slices.ContainsFunc(slices.Concat(out.Checks, j.run.Optional), hasEntries) {
 		return
 	}
 	j.Index = held.Of(&view)

@@ -35,6 +35,8 @@ type Run struct {
 	Tests []int
 	// Beyond says that the plan may exceed the fault model, and Lasting that some of its faults never end.
 	Beyond, Lasting bool
+	// QuietRestart says that the only faults restart clients, and that the test has not asked for kills.
+	QuietRestart bool
 	// BrokenChecker says that a checker in another language has broken down.
 	BrokenChecker bool
 
@@ -67,6 +69,7 @@ func Decide(log *history.Log, out *outcome.Outcome, run Run) {
 		j.rule(e)
 		e.afterStop = j.mayLackStopped(e)
 	}
+	j.guardSecondStart(out)
 	for i := range out.Checks {
 		j.keepStanding(&out.Checks[i], i)
 	}

@@ -25,7 +25,7 @@ func programsIn(t *testing.T, files map[string]string) (dir string, zoobreak fun
 	}
 	return dir, func(args ...string) result {
 		c := exec.Command(binary, args...)
-		c.Dir, c.Env = dir, []string{"PATH=/usr/bin:/bin", "SECRET=the-secret-value"}
+		c.Dir, c.Env = dir, slowtest.ShortEnv("PATH=/usr/bin:/bin", "SECRET=the-secret-value")
 		return run(t, c)
 	}
 }

@@ -116,7 +116,7 @@ time.sleep(99)
 	dir, zoobreak := programsIn(t, map[string]string{"w.py": program})
 	zoobreak("run", "--no-faults", "--clients", "1", "--out", "o", "--", "python3", "w.py")
 	replay := exec.Command(binary, "replay", "o/program-seed-1", "--at", "1.5s", "--wait", "--json", "--", "python3", "w.py")
-	replay.Dir, replay.Env = dir, []string{"PATH=/usr/bin:/bin"}
+	replay.Dir, replay.Env = dir, slowtest.ShortEnv("PATH=/usr/bin:/bin")
 	lines := startAndScan(t, replay)
 	require.True(t, lines.Scan())
 	stacks := contentOf(t, dir, printed(t, `"dir":"(.*?)"`, lines.Text()), "client-A/stacks.txt")

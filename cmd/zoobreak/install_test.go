@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 var install = flag.Bool("install", false, "also test go install and go get -tool, which compile everything twice")
@@ -78,7 +79,7 @@ func TestInstalling(t *testing.T) {
 
 	// What the go command downloaded is laid out as a module proxy. From here on nothing else has zoobreak.
 	u.must(t, u.home, "mkdir -p proxy/github.com && mv modules/cache/download/github.com/zoobreak proxy/github.com && rm -rf repository modules/cache/vcs modules/github.com/zoobreak")
-	u.env = append(u.env, "GOPROXY=file://"+filepath.Join(u.home, "proxy")+","+dependencies)
+	u.env = append(slowtest.ShortEnv(u.env...), "GOPROXY=file://"+filepath.Join(u.home, "proxy")+","+dependencies)
 	u.must(t, u.home, "rm bin/zoobreak && "+goInstall)
 
 	t.Run("outside any module", u.huntsAnywhere)

@@ -48,7 +48,7 @@ func enterLibrary(t *testing.T, needs []string, program ...string) *libraryTest 
 
 func (l *libraryTest) zoobreak(args ...string) result {
 	c := exec.Command(binary, slices.Concat(args, []string{"--"}, l.program)...)
-	c.Dir, c.Env = l.dir, []string{"PATH=/usr/bin:/bin", "XDG_CACHE_HOME=" + filepath.Join(l.dir, "cache")}
+	c.Dir, c.Env = l.dir, slowtest.ShortEnv("PATH=/usr/bin:/bin", "XDG_CACHE_HOME="+filepath.Join(l.dir, "cache"))
 	return run(l.T, c)
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // syncedRedis keeps every write that it acknowledges.
@@ -159,7 +160,7 @@ func inCluster(t *testing.T, folder string, needs ...string) func(env string, ar
 	}
 	return func(env string, args ...string) result {
 		c := exec.Command(binary, args...)
-		c.Dir, c.Env = example(t, "clusters/"+folder), []string{"PATH=/usr/bin:/bin", "XDG_CACHE_HOME=" + l.dir, env}
+		c.Dir, c.Env = example(t, "clusters/"+folder), slowtest.ShortEnv("PATH=/usr/bin:/bin", "XDG_CACHE_HOME="+l.dir, env)
 		return run(t, c)
 	}
 }

@@ -7,7 +7,6 @@ on:
 permissions:
   contents: read
 env:
-  ZOOBREAK_WITH: thorough,kills,pauses
   # The git URL of your copy of zoobreak.
   CLONE: ${{ vars.ZOOBREAK_CLONE_URL }}
 jobs:

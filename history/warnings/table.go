@@ -90,7 +90,7 @@ var blindSpots = []Row{
 	},
 	{
 		Kind: FaultUntested, Result: NoVerdict, Title: "Fault tested nothing",
-		Meaning: "Faults that the test asked for never fired.",
+		Meaning: "Faults that the test asked for never fired, or the test cannot start twice, so its clients were not killed.",
 		Remedy:  "Run more seeds, and keep the program working until it is told to stop.",
 	},
 	{

@@ -94,3 +94,16 @@ func TestSomeTestsKeepTheirFaults(t *testing.T) {
 		assert.False(t, scenarios.HasStrongSeeds(workers(t, fields)), fields)
 	}
 }
+
+func TestTheSeedsOfAPullRequestTrySeveralStartups(t *testing.T) {
+	startups := func(s *scenarios.Scenario) int {
+		seen := map[uint64]bool{}
+		for seed := uint64(1); seed <= 20; seed++ {
+			seen[s.Draw(seed).Root.Noise] = true
+		}
+		return len(seen)
+	}
+	const calm = `"faults": {"max": 0}, ` + twoWorkers
+	assert.Equal(t, 5, startups(workers(t, calm)))
+	assert.Equal(t, 1, startups(workers(t, calm, entry(settings.Flag, "without", "thorough"))))
+}

@@ -38,6 +38,7 @@ func init() { // they call Run, which reads the list
 		{trial.Audits, auditReuse},
 		{trial.Audits, auditSaved},
 		{trial.Audits, confirmAccepted},
+		{trial.Audits, controlPauses},
 	}
 }
 

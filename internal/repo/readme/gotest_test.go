@@ -25,14 +25,14 @@ func TestGoTestOfALock(t *testing.T) {
 		return
 	}
 	slowtest.EndToEnd(t)
-	out, err := inModule(dir, "test", "-count=1")
+	out, err := withDefaults(dir, "test", "-count=1")
 	require.Error(t, err, "the lock of the page held:\n%s", out)
 	requireShown(t, blocksOf(t, "README.md", "text")[1], out)
 	command := reproduce.FindStringSubmatch(out)
 	require.NotNil(t, command, "no command to reproduce:\n%s", out)
 	replay := []string{"test", "-count=1", "-run", command[1], "-zoobreak.plan=" + command[2]}
 	for range replays {
-		if out, err = inModule(dir, replay...); err != nil {
+		if out, err = withDefaults(dir, replay...); err != nil {
 			break
 		}
 	}
@@ -40,7 +40,7 @@ func TestGoTestOfALock(t *testing.T) {
 	failure(t, out)
 
 	fixTheLock(t, dir)
-	out, err = inModule(dir, "test", "-count=1")
+	out, err = withDefaults(dir, "test", "-count=1")
 	require.NoError(t, err, out)
 }
 
@@ -67,7 +67,7 @@ func TestGoTestOfALockInTierB(t *testing.T) {
 	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
 	run := func(args ...string) ([]byte, error) {
 		c := exec.Command(zoobreak, append([]string{"test", "--tier", "B", "-v", "-vet=off"}, args...)...)
-		c.Dir, c.Env = dir, moduleEnv()
+		c.Dir, c.Env = dir, append(moduleEnv(), slowtest.TrueDefaults...)
 		return c.CombinedOutput()
 	}
 	exactly := func(args ...string) string {
@@ -194,10 +194,16 @@ func moduleEnv() []string {
 	return append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" -mod=mod", "GOWORK=off")
 }
 
-func inModule(dir string, args ...string) (string, error) {
+func inModule(dir string, args ...string) (string, error) { return goWith(moduleEnv(), dir, args...) }
+
+// withDefaults is inModule with the faults that a user gets with no setting.
+func withDefaults(dir string, args ...string) (string, error) {
+	return goWith(append(moduleEnv(), slowtest.TrueDefaults...), dir, args...)
+}
+
+func goWith(env []string, dir string, args ...string) (string, error) {
 	c := exec.Command("go", args...)
-	c.Dir = dir
-	c.Env = moduleEnv()
+	c.Dir, c.Env = dir, env
 	out, err := c.CombinedOutput()
 	return string(out), err
 }

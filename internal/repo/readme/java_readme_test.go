@@ -22,6 +22,7 @@ func TestMavenRunsTheREADME(t *testing.T) {
 	dependency := strings.Join(strings.Fields(blocksOf(t, page, "xml")[0]), "")
 	require.Contains(t, blocksOf(t, javaTutorial, "xml")[0], dependency)
 
+	x.useDefaults()
 	test := blocksOf(t, page, "java")[0]
 	x.write(file, test)
 	out, exit := x.sh(commandOf(t, page, "mvn test"))
@@ -32,5 +33,5 @@ func TestMavenRunsTheREADME(t *testing.T) {
 	statements := creation.FindAllString(document(t, page), -1)
 	require.Len(t, statements, 2, "the mistake and its fix")
 	x.write(file, strings.Replace(test, statements[0], statements[1], 1))
-	x.expect(advised(t, commandOf(t, page, "mvn test")+slowtest.Size(" -Dzoobreak.seeds=3", "")), 0, "noOrderIsPlacedTwice")
+	x.expect(commandOf(t, page, "mvn test")+slowtest.Size(" -Dzoobreak.seeds=3", ""), 0, "noOrderIsPlacedTwice")
 }

@@ -74,6 +74,7 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 		return
 	}
 	require.Contains(t, document(t, "Makefile"), strings.Replace(commandOf(t, javaTutorial, "mvn -f"), "mvn", "mvn -B", 1))
+	x.useDefaults()
 	code := blocksOf(t, javaTutorial, "java")
 	service, test := code[0], code[1]
 	x.write("src/main/java/Tasks.java", service)
@@ -103,14 +104,12 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 	t.Run("cover", func(t *testing.T) {
 		slowtest.LongOnly(t, "it hunts twice more, with JaCoCo")
 		x.write("src/main/java/Tasks.java", strings.TrimSuffix(service, "}\n")+code[3]+"}\n")
-		edits := strings.NewReplacer("new Tasks(zk);", "new Tasks(zk); tasks.start();", `task" + round`, `task" + System.currentTimeMillis()`)
-		x.write("src/test/java/TasksTest.java", edits.Replace(test))
+		x.write("src/test/java/TasksTest.java", strings.Replace(test, "new Tasks(zk);", "new Tasks(zk); tasks.start();", 1))
 		cover := "rm -rf zoobreak-plans; " + commandOf(t, javaTutorial, "mvn test -Dzoobreak.cover")
 		out, _ := x.sh(cover + " -Dzoobreak.seeds=1")
 		requireShown(t, blocksOf(t, javaTutorial, "text")[1], out)
-		out, _ = x.sh(cover + " -Dzoobreak.seeds=4 -Dzoobreak.with=kills")
+		out, _ = x.sh(strings.Replace(cover, "no-faults", "seeds=4", 1))
 		require.Contains(t, out, ".exec  2 of 2")
-		x.expect(advised(t, "rm -rf zoobreak-plans; mvn test"), 0, "20 seeds passed")
 	})
 }
 

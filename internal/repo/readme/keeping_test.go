@@ -105,7 +105,7 @@ func TestKeepingATestWithPytest(t *testing.T) {
 	require.Regexp(t, `calls? of which \d+ succeeded`, out)
 	t.Run("kills", func(t *testing.T) {
 		slowtest.LongOnly(t, "it runs ten seeds twice")
-		out, _ := x.sh(cover + " --zoobreak-with=kills")
+		out, _ := x.sh(strings.Replace(cover, "no-faults", "with=kills", 1))
 		require.Contains(t, out, "  1 of 1")
 	})
 }

@@ -30,6 +30,7 @@ func TestTheClusterOfTheREADME(t *testing.T) {
 	}
 	const page = "README.md"
 	x := openTutorial(t, page, "redis-server --version")
+	x.useDefaults()
 	x.write("redis.yaml", x.blocks[0])
 	x.expect(commandOf(t, page, "zoobreak run"), 0, "Ready to accept connections")
 	x.expect(commandOf(t, page, "zoobreak hunt"), 1, "SET-lost")
@@ -39,7 +40,7 @@ func TestTheClusterOfTheREADME(t *testing.T) {
 	}
 	fix := regexp.MustCompile("With `(--.*)` it passes").FindStringSubmatch(document(t, page))[1]
 	x.write("redis.yaml", strings.Replace(x.blocks[0], "--appendonly yes", "--appendonly yes "+fix, 1))
-	x.expect(advised(t, commandOf(t, page, "zoobreak hunt")+slowtest.Size(" --seeds 1..30", "")), 0, "\nChecked: ")
+	x.expect(commandOf(t, page, "zoobreak hunt")+slowtest.Size(" --seeds 1..30", ""), 0, "\nChecked: ")
 }
 
 // redisFile returns the scenario file of the README, on which other pages build.

@@ -60,10 +60,13 @@ func (x *tutorial) write(name, content string) {
 func (x *tutorial) sh(line string) (out string, code int) {
 	c := exec.Command("sh", "-c", line)
 	programs := cmp.Or(os.Getenv(pathEnv), "/usr/bin:/bin")
-	c.Dir, c.Env = x.dir, append([]string{"PATH=" + filepath.Dir(zoobreak) + ":" + programs}, x.env...)
+	c.Dir, c.Env = x.dir, append(slowtest.ShortEnv("PATH="+filepath.Dir(zoobreak)+":"+programs), x.env...)
 	b, _ := c.CombinedOutput() // the code says how it ended
 	return string(b), c.ProcessState.ExitCode()
 }
+
+// useDefaults gives the later commands the faults that a user gets with no setting.
+func (x *tutorial) useDefaults() { x.env = append(x.env, slowtest.TrueDefaults...) }
 
 func (x *tutorial) expect(line string, code int, text string) {
 	x.t.Helper()

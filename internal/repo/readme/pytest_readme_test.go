@@ -21,6 +21,7 @@ func TestPytestRunsTheREADME(t *testing.T) {
 	const page, file = "README.md", "test_service.py"
 	require.Equal(t, commandOf(t, "docs/install.md", "pip install ./"), commandOf(t, page, "pip install ./"))
 	x := openTutorial(t, page, "python3 -c 'import kazoo, pytest'")
+	x.useDefaults()
 	x.copyIn(pythonPackage) // TestPipInstallsFromTheClone installs it
 	pytest := "python3 -m " + commandOf(t, page, "pytest") + " -p zoobreak.pytest_plugin " + file
 
@@ -33,5 +34,5 @@ func TestPytestRunsTheREADME(t *testing.T) {
 	const pause = "        time.sleep(1)\n"
 	require.Contains(t, document(t, page), "Call `register(zk)` in the loop")
 	x.write(file, strings.Replace(test, pause, pause+"        register(zk)\n", 1))
-	x.expect(advised(t, pytest+slowtest.Size(" --zoobreak-seeds=3", "")), 0, "1 saved plan and ")
+	x.expect(pytest+slowtest.Size(" --zoobreak-seeds=3", ""), 0, "1 saved plan and ")
 }

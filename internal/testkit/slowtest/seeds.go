@@ -15,3 +15,8 @@ func ShortHunts() {
 
 // TrueDefaults are the variables that undo ShortHunts for one command.
 var TrueDefaults = []string{"ZOOBREAK_WITHOUT="}
+
+// ShortEnv returns a whole environment for a command: the variables, and those of ShortHunts.
+func ShortEnv(variables ...string) []string {
+	return append([]string{"ZOOBREAK_WITHOUT=" + DefaultModes}, variables...)
+}

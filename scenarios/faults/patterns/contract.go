@@ -8,8 +8,8 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// Users' tests rely on what a default hunt does not do to their programs. So the kinds and times in this file never widen,
-// and a harsher pattern needs the switch thorough.
+// Users' tests rely on what a short seed does not do to their programs. So the kinds and times in this file never widen,
+// and a harsher pattern is one of strong seeds.
 
 // defaultKinds are those that default patterns may add to a test's fault set.
 var defaultKinds = []fault.Kind{

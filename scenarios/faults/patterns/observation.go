@@ -15,6 +15,8 @@ import (
 type Observation struct {
 	Complete bool `json:"complete,omitempty"` // the run reached its end; otherwise the rest is empty
 	Failed   bool `json:"failed,omitempty"`   // it has a finding
+	// CannotStartTwice says that a quiet restart has failed because a client repeated its completed work. It may be incomplete.
+	CannotStartTwice bool `json:"cannot_start_twice,omitempty"`
 
 	Conditions bool         `json:"conditions,omitempty"` // the test states what must come to hold
 	Deadlines  bool         `json:"deadlines,omitempty"`  // it states how long something may take
@@ -33,6 +35,8 @@ type Observation struct {
 	Triggers  []triggers.Count `json:"triggers,omitempty"`
 	// Activity is set in such a run too, if the test may have asked for faults of clients.
 	Activity *triggers.Activity `json:"activity,omitempty"`
+	// Lives has an entry for each client then.
+	Lives []Life `json:"lives,omitempty"`
 
 	// Writes are those of an existing test whose replies can be lost, if the run has WatchedWrites.
 	Writes        []lostreply.Target `json:"writes,omitempty"`

@@ -27,8 +27,11 @@ func provokeRecoveries(d *Draft) {
 	}
 }
 
-// DrawObserving is Draw for a run that other plans aim by. Its pattern is Recoveries, Reconnects, or none.
+// DrawObserving is Draw for a run that other plans aim by. Its pattern is Recoveries, Reconnects, QuietRestart, or none.
 func (s *System) DrawObserving(seed uint64, pattern string) Drawn {
+	if pattern == QuietRestart {
+		return s.draw(seed, quietRestart)
+	}
 	if pattern == Recoveries || pattern == Reconnects {
 		return s.draw(seed, custom, byName[pattern])
 	}

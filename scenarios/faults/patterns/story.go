@@ -78,7 +78,7 @@ func ModeOf(pattern string, kind fault.Kind) string {
 
 // IsBesideStory reports whether a fault kills or pauses a client because the test has asked for that, but is not from the story.
 func IsBesideStory(c fault.Clause) bool {
-	return (simple.drew(c) || stops.drew(c)) && c.NeedsOwnClient()
+	return (simple.drew(c) || stops.drew(c) || restartBeforeExpiry.drew(c)) && c.NeedsOwnClient()
 }
 
 // SetStory sets the Story. A user's story may repeat faults of a saved plan, which lose their names here and so become custom.

@@ -36,9 +36,9 @@ type System struct {
 	Actions []Action
 
 	Defaults       bool  // the user has not chosen the kinds of faults
-	Thorough       bool  // the user has asked for all that production can do
-	PausesClients  bool  // the user has asked for pauses
-	KillsClients   bool  // the user has asked for kills
+	Thorough       bool  // the seed has all that production can do
+	PausesClients  bool  // the seed may pause clients
+	KillsClients   bool  // the seed may kill clients
 	CrashAtStartup []int // the servers that may crash during their first start
 	HealsQuorum    bool  // only a quorum of the servers is healed
 

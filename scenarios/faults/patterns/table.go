@@ -112,6 +112,7 @@ var table = []section{
 		frozenServer,
 		outlastedLimit,
 		stops,
+		restartBeforeExpiry,
 	}},
 }
 
@@ -151,6 +152,7 @@ func init() {
 	}
 	byName[""], byName[recoveries.Name], byName[Simple] = custom, recoveries, simple
 	byName[reconnects.Name], longCut.further = reconnects, longCutInRecovery
+	byName[QuietRestart] = quietRestart
 	byName["slow-ensemble"] = slowLeader // stored plans have this name, and the gate must keep the fault in their neighbors
 	byName[killsAndPauses.Name], ownRuns = killsAndPauses, append(ownRuns, killsAndPauses)
 	for _, m := range merged {

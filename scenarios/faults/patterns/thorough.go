@@ -8,7 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// These patterns go beyond the contract of a default hunt. Each has a run of its own, so a seed keeps its default runs.
+// These patterns go beyond the contract of a short seed. Each has a run of its own, so a seed keeps its default runs.
 
 var needsThorough = Need{"", func(s *System) bool { return s.Thorough }}
 

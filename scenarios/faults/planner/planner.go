@@ -45,6 +45,8 @@ type Try struct {
 	Root    *patterns.Observation `json:"root,omitempty"`
 	// Repeats is the earlier run of the seed whose plan the run for the habits has.
 	Repeats *Try `json:"repeats,omitempty"`
+	// WithoutKills says that the test cannot start twice.
+	WithoutKills bool `json:"without_kills,omitempty"`
 }
 
 // Outline is what the planner must know of the plan of a try.
@@ -58,6 +60,8 @@ type Outline struct {
 	// ClientsFollowLateServers and MayBranchWarm say that Try.Cluster and Try.Root may let it share more of its start.
 	ClientsFollowLateServers bool `json:"clients_follow_late_servers,omitempty"`
 	MayBranchWarm            bool `json:"may_branch_warm,omitempty"`
+	// HasUnaskedKills says that it kills a client only because its seed is strong.
+	HasUnaskedKills bool `json:"has_unasked_kills,omitempty"`
 }
 
 // Planner plans the runs of one seed.
@@ -94,7 +98,7 @@ func (p *Planner) Next() (Try, bool) {
 		if missing != nil {
 			return *missing, true
 		}
-		aims := o.AtClasses || o.AtTriggers || o.AtRecovery || t.Pattern == patterns.Simple
+		aims := o.AtClasses || o.AtTriggers || o.AtRecovery || t.Pattern == patterns.Simple || t.Pattern == patterns.RestartBeforeExpiry
 		if o.Exists && t.Aim == nil && !t.OfRoot && aims && !t.isUnaimed() {
 			seen, missing := p.ofRoot(o, t.Cluster)
 			if missing != nil {
@@ -107,6 +111,10 @@ func (p *Planner) Next() (Try, bool) {
 				t.Aim = &seen
 				o = p.outline(t)
 			}
+		}
+		o, missing = p.guardKills(&t, o)
+		if missing != nil {
+			return *missing, true
 		}
 		p.queue = p.queue[1:]
 		if o.Exists {

@@ -1,6 +1,7 @@
 package planner
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,5 +17,21 @@ func TestEachSeedJudgesAnObservingRunThatFailed(t *testing.T) {
 			p.Learn(try, patterns.Observation{Complete: true, Failed: failed && try.OfRoot})
 		}
 		require.Equal(t, failed, judged)
+	}
+}
+
+func TestKillsWaitForTheQuietRestart(t *testing.T) {
+	for _, cannotStartTwice := range []bool{true, false} {
+		outline := func(t Try) Outline {
+			return Outline{Exists: t.Pattern == "" || t.Pattern == patterns.QuietRestart, HasUnaskedKills: !t.WithoutKills}
+		}
+		var order []string
+		p := New(44, outline)
+		for try, ok := p.Next(); ok; try, ok = p.Next() {
+			order = append(order, fmt.Sprintf("%d %s %s", try.Seed, try.Purpose, try.Pattern))
+			require.Equal(t, cannotStartTwice && try.Purpose == Search, try.WithoutKills)
+			p.Learn(try, patterns.Observation{Complete: true, CannotStartTwice: cannotStartTwice && try.Pattern == patterns.QuietRestart})
+		}
+		require.Equal(t, []string{"1 observe ", "1 observe quiet-restart", "44 search "}, order)
 	}
 }

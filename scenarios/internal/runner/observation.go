@@ -6,9 +6,11 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers/declared"
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/checkers/silence"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
@@ -51,8 +53,9 @@ func (w *world) countsTriggers() bool { return len(w.options.Observing.Triggers)
 func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Observation {
 	o := patterns.Observation{
 		Complete: log.End.Complete(), Failed: len(out.Findings()) > 0,
-		Conditions: declared.HasProperty(out.Recipes, recorded.Eventually),
-		Holders:    out.Recipes != nil && out.Recipes.Acquisitions+out.Recipes.Terms > 0,
+		CannotStartTwice: slices.ContainsFunc(out.Warnings, judge.CannotStartTwice),
+		Conditions:       declared.HasProperty(out.Recipes, recorded.Eventually),
+		Holders:          out.Recipes != nil && out.Recipes.Acquisitions+out.Recipes.Terms > 0,
 		// Attempts, like deadlines, are judged only while no fault is felt.
 		Deadlines: declared.HasProperty(out.Recipes, recorded.Within) || declared.HasProperty(out.Recipes, recorded.Attempt),
 	}
@@ -80,7 +83,7 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 	}
 	w.observeSteps(&o, log)
 	if step := w.options.Observing.ActivityStep; step > 0 {
-		o.Activity = w.activity(log, step)
+		o.Activity, o.Lives = w.activity(log, step), w.lives(log)
 	}
 	if w.options.Observing.Writes {
 		o.WatchedWrites, o.Writes = true, w.deployment.WriteTargets()
@@ -99,4 +102,20 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 		o.Triggers = append(o.Triggers, aim.Count{Trigger: t, Times: times})
 	}
 	return o
+}
+
+// lives describes each client to the patterns that restart it.
+func (w *world) lives(log *history.Log) []patterns.Life {
+	x, all := held.Of(log), make([]patterns.Life, w.plan.Clients)
+	for i := range all {
+		for _, op := range x.Requests(i+1, 0, held.Endless) {
+			if held.IsHandshake(op) && op.Detail != nil {
+				all[i].Session = max(all[i].Session, clock.Span(time.Duration(op.Detail.TimeoutMillis)*time.Millisecond))
+			}
+			if x.Process(i+1).Returned != nil {
+				all[i].LastRequest = clock.Span(op.CallAt.Sub(w.sim.ArmedAt()))
+			}
+		}
+	}
+	return all
 }

@@ -110,7 +110,7 @@ public final class Zoobreak {
         /** Says whether the program must exit by itself, as it must by default, or runs until SIGTERM. */
         public Hunt finish(boolean must) { command.set("finish", Boolean.toString(must)); return this; }
 
-        /** Adds all that production can do, over minutes. The option zoobreak.thorough does so for every hunt. */
+        /** Makes every seed strong. The option zoobreak.thorough does so for every hunt. */
         public Hunt thorough() { return flags("--with=thorough"); }
 
         /** Makes threads late, which shows races within one process. */

@@ -48,7 +48,7 @@ public @interface ZoobreakTest {
     /** The ensemble also comes back empty, or from an old backup. */
     boolean dataLoss() default false;
 
-    /** Adds all that production can do, over minutes. The option zoobreak.thorough does so for every test. */
+    /** Makes every seed strong. The option zoobreak.thorough does so for every test. */
     boolean thorough() default false;
 
     /** The longest that a fault lasts, such as "30s". */
