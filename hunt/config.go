@@ -38,7 +38,8 @@ type Config struct {
 	Accept    []string        // rules, or signatures, whose findings are counted and not reported
 	Wanted    string          // a signature, or a rule: other findings are counted and not reported; empty wants all
 	Canary    int             // in how many runs of its own a planted bug must be noticed; 0: none is planted
-	KeepGoing bool            // go on after the first finding
+	KeepGoing bool            // go through all seeds, whatever they find
+	FirstOnly bool            // stop at the first finding, although there are strong seeds: see Lists
 	// ClientsUnstated says that the scenarios have the default number of clients, because the test gives none.
 	ClientsUnstated bool
 	Extra           int // without KeepGoing: runs after a finding to look for a more informative one; a third of them if runs are expensive

@@ -16,23 +16,28 @@ func (h *hunt) searchesOn(f Found) bool {
 	return h.KeepGoing || !h.unexpected(f) || isKnown || isPassedLimitation
 }
 
-// finishNew triages the findings that the hunt would otherwise leave behind. That does not count towards its time limit.
+// finishNew triages the findings that the hunt would otherwise leave behind.
 func (h *hunt) finishNew() error {
 	for i, seen := range h.seen {
 		if _, done := h.finished(seen); done || !h.searchesOn(seen) {
 			continue
 		}
-		resume := h.clock.pause()
-		f, err := h.finish(seen, i)
-		resume()
-		if err != nil {
+		if err := h.finishEarly(seen, i); err != nil {
 			return err
-		}
-		if show := h.Config.Finished; show != nil && h.finishing.Context().Err() == nil {
-			show(f)
 		}
 	}
 	return nil
+}
+
+// finishEarly triages the i-th finding during the search. That does not count towards its time limit.
+func (h *hunt) finishEarly(seen Found, i int) error {
+	resume := h.clock.pause()
+	f, err := h.finish(seen, i)
+	resume()
+	if show := h.Config.Finished; err == nil && show != nil && h.finishing.Context().Err() == nil {
+		show(f)
+	}
+	return err
 }
 
 // finished returns the result of a finding's triage, if it has had one.
@@ -71,26 +76,35 @@ func (h *hunt) announcerOfLines(seen Found) func(Found) {
 	}
 }
 
+// complete returns the i-th finding after its triage. After an abort there are no workers, so only the first finding is still completed.
+func (h *hunt) complete(seen Found, i int, isLater bool) (f Found, isComplete bool, err error) {
+	f, done := h.finished(seen)
+	if !done && isLater && h.stuck() {
+		return f, false, nil
+	}
+	if !done {
+		f, err = h.finish(seen, i)
+	}
+	f.Variants = h.summary.Failing[seen.Finding.Signature]
+	return f, err == nil, err
+}
+
 // tellAll tells the findings, the most informative first. Variants come after all of those, because they take the most runs.
 func (h *hunt) tellAll() error {
+	if h.lists {
+		return h.tellList()
+	}
 	slices.SortStableFunc(h.seen, func(a, b Found) int { return a.rank() - b.rank() })
 	var firsts []Found
 	for i, seen := range h.seen {
-		f, done := h.finished(seen)
-		if !done && len(h.told) > 0 && h.stuck() { // after an abort there are no workers
-			continue
-		}
-		var err error
-		if !done {
-			if f, err = h.finish(seen, i); err != nil {
-				return err
-			}
+		f, isComplete, err := h.complete(seen, i, len(h.told) > 0)
+		if err != nil {
+			return err
 		}
 		isTold := func(earlier Found) bool { return keyOf(earlier.Finding) == keyOf(f.Finding) }
-		if f.Finding.Defect != seen.Finding.Defect && slices.ContainsFunc(h.told, isTold) { // its name was not confirmed
+		if !isComplete || f.Finding.Defect != seen.Finding.Defect && slices.ContainsFunc(h.told, isTold) { // its name was not confirmed
 			continue
 		}
-		f.Variants = h.summary.Failing[seen.Finding.Signature]
 		if err := h.tell(f); err != nil {
 			return err
 		}

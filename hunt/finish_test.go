@@ -19,7 +19,7 @@ func planOfOrder(t *testing.T, o trial.Order) (p *scenarios.Plan) {
 }
 
 func TestAFindingIsCompleteBeforeTheNextSeedBegins(t *testing.T) {
-	bugs := []scriptedBug{{1, outcome.Bug, anyFault}, {2, outcome.Bug, anyFault}, {3, outcome.Bug, anyFault}}
+	bugs := []scriptedBug{{Seed: 1, Class: outcome.Bug, Needs: anyFault}, {Seed: 2, Class: outcome.Bug, Needs: anyFault}, {Seed: 3, Class: outcome.Bug, Needs: anyFault}}
 	s := script{Kind: "in Go", Bugs: bugs, Seeds: 3, Workers: 1, KeepGoing: true}
 	whole := s.play("", 0)
 	require.Len(t, whole.found, 3)
@@ -35,7 +35,7 @@ func TestAFindingIsCompleteBeforeTheNextSeedBegins(t *testing.T) {
 }
 
 func TestASeedBeginsWithItsSimpleRun(t *testing.T) {
-	failing := script{Kind: "in Go", Bugs: []scriptedBug{{1, outcome.Bug, anyFault}}, Seeds: 1, Workers: 1}
+	failing := script{Kind: "in Go", Bugs: []scriptedBug{{Seed: 1, Class: outcome.Bug, Needs: anyFault}}, Seeds: 1, Workers: 1}
 	p := failing.play("", 0)
 	require.Equal(t, 1, p.byPurpose[trial.Search.Name], "it has decided the seed")
 	require.Zero(t, p.byPurpose[trial.Observe.Name])

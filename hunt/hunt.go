@@ -6,6 +6,7 @@ import (
 	"iter"
 	"math"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -17,9 +18,9 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
 )
 
-// Hunt runs plans until its seeds or its time are used up. It stops at the first finding, unless that is a known defect of a
-// library or it is told to keep going, and always at a run that is stuck or whose worker hangs.
-// It shrinks and confirms each distinct finding before it goes on, and returns them with the most informative first. When ctx ends,
+// Hunt runs plans until its seeds or its time are used up. After a finding it runs only its strong seeds, unless that is a known
+// defect of a library or it is told to keep going. It always stops at a run that is stuck or whose worker hangs.
+// It shrinks and confirms each distinct finding, and returns them with the most harmful or informative first. When ctx ends,
 // it finishes the runs that are under way, and reports each finding with its best plan so far.
 func Hunt(ctx context.Context, c Config) (Summary, []Found, error) {
 	return newHunt(c, runnerOf(ctx, c.Pool)).run()
@@ -50,6 +51,10 @@ type hunt struct {
 	firstUndecided *outcome.Outcome
 	likeFirst      int
 
+	lists      bool                        // see Config.Lists
+	strongOnly atomic.Bool                 // see leaveShortSeeds; the scheduler reads it
+	companions map[findingKey][]findingKey // see noteCompanions
+
 	variants *variantSearch
 	accepted map[string][]Found // by pattern: some of the bugs that it has accepted
 	told     []Found
@@ -59,6 +64,10 @@ func newHunt(c Config, runner *lab.Runner) *hunt {
 	h := &hunt{Config: c, runner: runner, finishing: runner, firstRun: map[string]int{}, summary: newSummary(c.Accept)}
 	h.clock = &searchClock{began: time.Now()}
 	h.gaps, h.variants, h.accepted = newSeedGaps(c), newVariantSearch(runner), map[string][]Found{}
+	h.lists, h.companions = c.Lists(), map[findingKey][]findingKey{}
+	if h.lists { // its strong seeds are the search for a worse finding
+		h.Extra, h.ReportsOne = 0, false
+	}
 	for _, s := range c.Scenarios {
 		h.profiles = append(h.profiles, trial.ProfileOf(s))
 	}
@@ -113,7 +122,7 @@ func (h *hunt) jobsOfSeeds(yield func(job) bool) {
 	}
 	for seed := range seeds.All() {
 		for _, of := range h.profiles {
-			if h.Shard.has(seed.Root-h.From) && !yield(h.job(of, seed)) {
+			if h.Shard.has(seed.Root-h.From) && !h.leavesOut(of.Scenario, seed) && !yield(h.job(of, seed)) {
 				return
 			}
 		}
@@ -150,6 +159,9 @@ func (h *hunt) draw(of trial.Profile, seed scenarios.Seed) (*scenarios.Plan, err
 // take counts a seed, and reports whether the hunt has enough. After an error the seed is left out.
 func (h *hunt) take(j job, r seedResult) (enough bool, _ error) {
 	of := j.first.Of
+	if h.leavesOut(of.Scenario, j.seed) { // it was under way, which depends on the number of workers
+		return false, nil
+	}
 	if err := h.checkSetup(j, r.judgedRun); err != nil {
 		return false, err
 	}
@@ -185,14 +197,26 @@ func (h *hunt) take(j job, r seedResult) (enough bool, _ error) {
 		h.summary.Findings = len(h.seen)
 		h.Listen.Progress(h.summary)
 	}
-	if h.enough() {
+	return h.goOn()
+}
+
+// goOn is called after each seed. It reports whether the hunt has enough, and otherwise triages what should not wait for its end.
+func (h *hunt) goOn() (enough bool, _ error) {
+	switch {
+	case !h.enough():
+	case !h.finishesStrongSeeds():
 		return true, nil
+	case !h.strongOnly.Load():
+		return false, h.leaveShortSeeds()
+	default:
+		return false, nil
 	}
 	return false, h.finishNew()
 }
 
 // seeAll takes the findings of one run of a seed.
 func (h *hunt) seeAll(j job, run judgedRun) {
+	h.noteCompanions(run.Outcome.Findings())
 	for _, f := range ranked(run.Outcome.Findings(), j.first.Of.Processes) { // a cause is announced first
 		seen := Seen(j.first.Of.Scenario, run.Plan, run.Outcome, f)
 		seen.Seed, seen.clues, seen.of = j.seed, run.Clues, j.first.Of

@@ -77,7 +77,7 @@ func OpenJournal(out, build string, c Config, resume bool) (*Journal, error) {
 	if timed {
 		from = 0
 	}
-	fmt.Fprintln(id, build, from, c.To, c.For, c.KeepGoing, c.Only, c.Shard, c.Strategy, c.Bugs, c.Schedule)
+	fmt.Fprintln(id, build, from, c.To, c.For, c.KeepGoing, c.FirstOnly, c.Only, c.Shard, c.Strategy, c.Bugs, c.Schedule)
 	for _, s := range c.Scenarios {
 		fmt.Fprintln(id, s.Name)
 	}

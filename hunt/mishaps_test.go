@@ -81,7 +81,7 @@ func TestScriptsReachTheUsualPurposes(t *testing.T) {
 	t.Parallel()
 	reached := map[string]int{}
 	for kind := range scriptedKinds {
-		for _, bugs := range [][]scriptedBug{nil, {{1, outcome.Bug, noFault}}, {{2, outcome.Bug, anyFault}}} {
+		for _, bugs := range [][]scriptedBug{nil, {{Seed: 1, Class: outcome.Bug, Needs: noFault}}, {{Seed: 2, Class: outcome.Bug, Needs: anyFault}}} {
 			p := script{Kind: kind, Bugs: bugs, Seeds: 3, Workers: 1, Canary: 1, KeepGoing: true}.play("", 0)
 			require.NoError(t, p.err)
 			if bugs == nil {
@@ -97,7 +97,7 @@ func TestScriptsReachTheUsualPurposes(t *testing.T) {
 
 func TestTheFailureOfAnObservingRunIsRunAndCountedOnce(t *testing.T) {
 	t.Parallel()
-	bug := scriptedBug{1, outcome.Bug, noFault}
+	bug := scriptedBug{Seed: 1, Class: outcome.Bug, Needs: noFault}
 	p := script{Kind: "real processes", Bugs: []scriptedBug{bug}, Seeds: 12, Workers: 2, KeepGoing: true}.play("", 0)
 	require.NoError(t, p.err)
 	require.Equal(t, 1, p.byPurpose[trial.Repeat.Name])
@@ -109,7 +109,7 @@ func TestTheFailureOfAnObservingRunIsRunAndCountedOnce(t *testing.T) {
 
 func TestAnObservingRunThatFailsOnlyInALaterRepetitionFailsTheHunt(t *testing.T) {
 	t.Parallel()
-	bug := scriptedBug{1, outcome.Bug, luck}
+	bug := scriptedBug{Seed: 1, Class: outcome.Bug, Needs: luck}
 	p := script{Kind: "in Go", Bugs: []scriptedBug{bug}, Seeds: 12, Workers: 1, KeepGoing: true}.play("", 0)
 	require.NoError(t, p.err)
 	require.Equal(t, verdict.Fail, p.Verdict().Status)

@@ -1,6 +1,7 @@
 package hunt
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -20,6 +21,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/search"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -30,6 +32,7 @@ type scriptedBug struct {
 	Seed  uint64
 	Class outcome.Class
 	Needs need
+	Rule  string // empty for one that no checker has
 }
 
 type need string
@@ -42,7 +45,7 @@ const (
 )
 
 func (b scriptedBug) finding() outcome.Finding {
-	return outcome.Finding{Checker: "scripted", Rule: "scripted", Class: b.Class, Signature: fmt.Sprint("scripted: ", b)}
+	return outcome.Finding{Checker: "scripted", Rule: cmp.Or(b.Rule, "scripted"), Class: b.Class, Signature: fmt.Sprint("scripted: ", b)}
 }
 
 func (b scriptedBug) showsIn(p *scenarios.Plan) bool {
@@ -81,6 +84,8 @@ type script struct {
 	KeepGoing bool
 	Canary    int
 	Strategy  string
+	Strong    bool // it has strong seeds
+	FirstOnly bool
 }
 
 func drawScript(t *rapid.T) script {
@@ -251,12 +256,13 @@ func (s script) play(m mishap, at int) (p played) {
 	ctx, end := context.WithCancelCause(context.Background())
 	defer end(nil)
 	hunted := scriptedKinds[s.Kind]()
+	hunted.Settings.Facts |= settings.OwnTest.If(s.Strong)
 	p.workers = &scriptedWorkers{script: s, truth: hunted, mishap: m, at: at, ctx: &scriptedContext{ctx, end}}
 	if hunted.Test != nil {
 		p.workers.truth = scriptedGuests()
 	}
 	c := Config{Scenarios: []*scenarios.Scenario{hunted}, From: 1, To: s.Seeds, KeepGoing: s.KeepGoing, Canary: s.Canary, Strategy: s.Strategy}
-	c.Extra, c.Confirm, c.Shrink = 2, 2, 3
+	c.Extra, c.Confirm, c.Shrink, c.FirstOnly = 2, 2, 3, s.FirstOnly
 	c.Listen.Seen = func(f Found) { p.seen = append(p.seen, f) }
 	c.Listen.Record = func(x Run) { p.seeds = append(p.seeds, x.Seed.Root) }
 	c.Listen.Run = func(o *outcome.Outcome) { p.listed = append(p.listed, o.Seed) }

@@ -79,7 +79,7 @@ func (x *plannedSeed) judgeAll() (runs []judgedRun, decidedAfter int) {
 		}
 		if decides {
 			decidedAfter = cmp.Or(decidedAfter, len(runs))
-			if !x.config.goesOn(x.first.Of, run) {
+			if !x.config.goesOn(x.first.Of, run) && !x.finishesStrongSeed(runs, run) {
 				break
 			}
 		}

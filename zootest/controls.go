@@ -15,7 +15,6 @@ func Thorough() Option { return Setting("with", settings.Thorough) }
 func SlowThreads() Option { return Setting("with", settings.Threads) }
 
 // Strict makes a finding of each note about the program, such as a program that gives up after a long outage.
-// Later releases add no warning to it. Setting("strict", "2") also fails on the newer ones, and on a mode that cannot work.
 func Strict() Option { return Setting("strict", "true") }
 
 // KeepGoing runs all saved plans and seeds although some fail. Each distinct finding is shrunk, reported and saved.

@@ -65,6 +65,9 @@ func (h *goTest) follow(ctx context.Context, c *hunt.Config) (_ context.Context,
 	}
 	c.Listen.Shrinking = func(s reports.ShrinkStep) { h.announceRarely(progress.Shrinking(s, 0)) }
 	c.Listen.Finding = h.relayIfInterrupted
+	if c.Lists() {
+		c.Finished = h.announceWithLine
+	}
 	return ctx, func() {
 		cancel()
 		signal.Stop(signals)
@@ -85,7 +88,7 @@ func searched(c hunt.Config, s hunt.Summary, took time.Duration) string {
 		line += fmt.Sprintf(", %d undecided", s.Unknown)
 	}
 	if s.Findings > 0 {
-		line += "; looking for a more informative failure"
+		line += "; looking for other failures"
 	} else if c.For == 0 {
 		line += progress.Estimate(s.Runs, c.Runs(), took, "-zoobreak.for")
 	}
@@ -127,6 +130,13 @@ func (h *goTest) announceRarely(line string) {
 
 func (h *goTest) announceFailure(f hunt.Found) {
 	h.announce(fmt.Sprintf("seed %v fails: %s", f.Seed, reports.Finding{Record: reports.Record{Finding: f.Finding}}.Label()))
+}
+
+// announceWithLine is for a finding after which the hunt goes on.
+func (h *goTest) announceWithLine(f hunt.Found) {
+	report := f.Report("")
+	at := h.placeOf(report)
+	h.announce(printable.Sprintf("%s:%d: %s", at.file, at.line, report.Heading()))
 }
 
 // relayIfInterrupted shows the report of a finding that the go command would discard.

@@ -3,6 +3,7 @@ package zootest
 import (
 	"cmp"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -43,7 +44,7 @@ func (h *goTest) inFull() bool { return h.settings.Verbose || testing.Verbose() 
 func (h *goTest) printsPlans() bool { return h.inFull() || reportdir.MayBeLost() }
 
 // tellFailure fails the test, and tells people and machines why. What is expected is only told.
-func (h *goTest) tellFailure(f hunt.Found, plan string) {
+func (h *goTest) tellFailure(f hunt.Found, plan string) reports.Finding {
 	h.t.Helper()
 	f.Command = h.replayCommand(plan).String()
 	var files strings.Builder
@@ -70,11 +71,34 @@ func (h *goTest) tellFailure(f hunt.Found, plan string) {
 		"seed": f.Plan.Seed, "tier": h.scenario.Tier(), "digest": f.Outcome.Digest, "signature": f.Finding.Signature,
 		"file": at.file, "line": strconv.Itoa(at.line),
 	})
-	if h.test.Fails(f.Finding) {
+	h.failWith(report, b.String())
+	return report
+}
+
+// failWith fails the test unless it expects the finding, and shows a text beside its line in CI.
+func (h *goTest) failWith(report reports.Finding, text string) {
+	if h.test.Fails(report.Finding) {
 		h.t.Fail()
-		annotateAt(at, "error", reports.Finding{Record: reports.Record{Finding: f.Finding}}.Label(), b.String())
+		annotateAt(h.placeOf(report), "error", reports.Finding{Record: reports.Record{Finding: report.Finding}}.Label(), text)
 		h.summarise(report)
 	}
+}
+
+// entryOfList is tellFailure for a later bug of a list, whose timeline is only in its report.
+func (h *goTest) entryOfList(f hunt.Found, plan string) reports.Finding {
+	h.t.Helper()
+	f.Command = h.replayCommand(plan).String()
+	if err := h.writeReport(io.Discard, f); err != nil {
+		h.t.Errorf("zootest: the report could not be written: %v", err)
+	}
+	report := f.Report(f.Command)
+	page, _ := filepath.Abs(filepath.Join(out(h.t), findingName(h.t.Name(), f), hunt.PageFile)) // writeReport has met any error
+	report.MoreCommands = []reports.Detail{{Label: "Report", Text: page}}
+	if line, long := repro(f).Line(); reportdir.MayBeLost() && !long {
+		report.MoreCommands = append(report.MoreCommands, reports.Detail{Label: "In one line", Text: line})
+	}
+	h.failWith(report, report.Heading())
+	return report
 }
 
 // placeOf returns the line of a failure, from the directory of the package. Without a call site it is the line that hunts.
@@ -141,9 +165,15 @@ func verdictCard(s hunt.Summary, reported ...hunt.Found) string {
 func (h *goTest) fail(r *regression.Result) {
 	h.t.Helper()
 	var reported []hunt.Found
-	for _, f := range r.Findings {
+	var list []reports.Finding
+	lists := r.Seeds.Config.Lists()
+	for i, f := range r.Findings {
 		line, _ := repro(f.Found).Line()
-		h.tellFailure(f.Found, cmp.Or(f.File, line))
+		if lists && i > 0 && !h.settings.Verbose {
+			list = append(list, h.entryOfList(f.Found, cmp.Or(f.File, line)))
+		} else {
+			list = []reports.Finding{h.tellFailure(f.Found, cmp.Or(f.File, line))}
+		}
 		reported = append(reported, f.Found)
 		if f.Err != nil && f.File == "" {
 			h.t.Errorf("zootest: the finding could not be saved: %v", f.Err)
@@ -159,12 +189,17 @@ func (h *goTest) fail(r *regression.Result) {
 	case h.settings.KeepGoing && early != "":
 		h.t.Log(early)
 	case h.settings.KeepGoing || h.expects(first):
-	case h.inFull():
+	case h.inFull() && !lists:
 		h.t.Log("A hunt stops at its first finding, which can hide others. " + howToGoOn(first) + " -zoobreak.keep-going reports them all.")
 	case advice.HowToGoOn(first) != "":
 		h.t.Log(howToGoOn(first))
 	}
 	h.logMatrix(r.Seeds.Summary, reported...)
+	var text strings.Builder
+	_ = reports.List(&text, list) // a builder takes everything
+	if text.Len() > 0 {
+		h.logAt(h.caller, text.String())
+	}
 }
 
 // tellBeside names a finding that gets no report.

@@ -45,6 +45,9 @@ var kinds = map[string]recorded.RuleKind{
 
 var builtInRules = slices.Concat(rulebook.Rules(), properties.Rules(), habits.Rules())
 
+// KindOf returns the kind of a finding's rule, without regard to the checkers that its test has added.
+func KindOf(f outcome.Finding) recorded.RuleKind { return Run{}.kindOf(f) }
+
 // kindOf returns the kind of a finding's rule. Few rows cover safety, so that is the kind of a rule of which nothing is known.
 func (r Run) kindOf(f outcome.Finding) recorded.RuleKind {
 	if kind, listed := kinds[f.Rule]; listed {
@@ -67,7 +70,7 @@ func (r Run) isOfLiveness(f outcome.Finding) bool {
 
 // SoFar returns what a check of a run that ended early can tell. Whether that run would have made progress is not known.
 func SoFar(c outcome.Check) outcome.Check {
-	isOpen := func(f outcome.Finding) bool { return Run{}.kindOf(f) == recorded.Progress }
+	isOpen := func(f outcome.Finding) bool { return KindOf(f) == recorded.Progress }
 	c.Findings = slices.DeleteFunc(c.Findings, isOpen)
 	c.Excused = slices.DeleteFunc(c.Excused, func(x recorded.Excused) bool { return isOpen(outcome.Finding{Rule: x.Rule}) })
 	c.Reason, c.Examined = "", max(c.Examined, 1)

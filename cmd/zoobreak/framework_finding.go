@@ -21,15 +21,10 @@ import (
 
 // report saves a finding under out, and adds it to the result. The first one gives the headline, and the verdict of a test that
 // is stopped or runs in real time. Plan is empty if none was kept.
-func (t *frameworkTest) report(f hunt.Found, plan, out string) {
+func (t *frameworkTest) report(f hunt.Found, plan, out string) reports.Finding {
 	r := &t.result
-	dir, err := t.save(f, plan, out)
+	shown, dir := t.saveReport(f, plan, out)
 	line, tooLong := f.Repro("").Line()
-	if err != nil {
-		r.warn(warnings.MachineLimit, "report", "the report could not be saved: %v", err)
-		dir = ""
-	}
-	shown := t.oneScreen(f, cmp.Or(plan, dir, line), dir)
 	var text strings.Builder
 	_ = regression.WriteFailure(&text, shown, t.set.Verbose) // a builder takes everything
 	body := text.String()
@@ -49,6 +44,18 @@ func (t *frameworkTest) report(f hunt.Found, plan, out string) {
 	if line := t.sequence.Advice.HowToGoOn(f.Finding); line != "" && !t.sequence.Expects(f.Finding) {
 		r.printf("%s\n", line)
 	}
+	return shown
+}
+
+// saveReport returns what the console shows of a finding, and its directory unless that could not be written.
+func (t *frameworkTest) saveReport(f hunt.Found, plan, out string) (shown reports.Finding, dir string) {
+	dir, err := t.save(f, plan, out)
+	if err != nil {
+		t.result.warn(warnings.MachineLimit, "report", "the report could not be saved: %v", err)
+		dir = ""
+	}
+	line, _ := f.Repro("").Line()
+	return t.oneScreen(f, cmp.Or(plan, dir, line), dir), dir
 }
 
 func (t *frameworkTest) save(f hunt.Found, plan, out string) (string, error) {

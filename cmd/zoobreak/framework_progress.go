@@ -72,7 +72,7 @@ func (t *frameworkTest) follow(ctx context.Context, cfg *hunt.Config) {
 	cfg.AfterSeeds = t.sequence.Progress
 	cfg.Finished = func(f hunt.Found) {
 		t.progress.follow(status.String)
-		if cfg.KeepGoing && t.sequence.IsNews(f) { // otherwise another finding may be reported in its place
+		if (cfg.KeepGoing || cfg.Lists()) && t.sequence.IsNews(f) { // otherwise another finding may be reported in its place
 			t.announce(f)
 		}
 	}

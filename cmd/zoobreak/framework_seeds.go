@@ -19,15 +19,7 @@ func (t *frameworkTest) showSeeds(x *regression.Result) error {
 	r, v := &t.result, x.Seeds.Verdict
 	r.Runs, r.Declared = x.Seeds.Runs, x.Seeds.Declared
 	t.readMarkers(x.Seeds.Summary)
-	for _, f := range x.Findings {
-		if f.Err != nil {
-			r.warn(warnings.MachineLimit, "plan", "keeping the plan: %v", f.Err)
-		}
-		t.report(f.Found, f.File, t.out)
-	}
-	for _, f := range x.Others {
-		r.printf("Also found, in seed %v: %s\n", f.Seed, f.Finding.Signature)
-	}
+	t.showFindings(x)
 	if x.Verbose {
 		defer r.printf("%s\n", x.Seeds.Config.Pool.Lab.Activity().Purposes())
 	}
@@ -46,6 +38,27 @@ func (t *frameworkTest) showSeeds(x *regression.Result) error {
 		t.pass(x)
 	}
 	return nil
+}
+
+// showFindings reports those of the seeds. Of a list, only the first gets its timeline.
+func (t *frameworkTest) showFindings(x *regression.Result) {
+	r, lists := &t.result, x.Seeds.Config.Lists() && !x.Verbose
+	var list []reports.Finding
+	for i, f := range x.Findings {
+		if f.Err != nil {
+			r.warn(warnings.MachineLimit, "plan", "keeping the plan: %v", f.Err)
+		}
+		if lists && i > 0 {
+			shown, _ := t.saveReport(f.Found, f.File, t.out)
+			list = append(list, shown)
+		} else {
+			list = []reports.Finding{t.report(f.Found, f.File, t.out)}
+		}
+	}
+	_ = reports.List(&r.report, list) // a builder takes everything
+	for _, f := range x.Others {
+		r.printf("Also found, in seed %v: %s\n", f.Seed, f.Finding.Signature)
+	}
 }
 
 // pass says what a hunt without failures has checked, and what it has not.

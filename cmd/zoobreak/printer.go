@@ -43,8 +43,9 @@ type printer struct {
 	search  *searchStatus // nil outside a hunt
 	endWait func()        // see awaitFirstSeed
 	saved   publisher
-	drafts  []string        // the names of the findings that were saved as they were seen
-	summary strings.Builder // for the page of the hunt
+	drafts  []string          // the names of the findings that were saved as they were seen
+	list    []reports.Finding // of a hunt that lists its bugs
+	summary strings.Builder   // for the page of the hunt
 	started time.Time
 	err     error
 }
@@ -202,7 +203,11 @@ func (p *printer) saveFinished(f hunt.Found) {
 		f.Tags = p.test.Tags
 	}
 	if len(f.Scenario.Commands()) > 0 || p.test != nil { // a built-in scenario needs no more than seconds to get here again
-		_, _ = p.saved.publish(f, p.dir, false)
+		dir, err := p.saved.publish(f, p.dir, false)
+		if p.config.Lists() && err == nil && !p.json { // the rest of the strong seeds can take a minute
+			p.clearProgress()
+			printable.Fprintf(os.Stderr, "%s\n", sighting(f, dir))
+		}
 	}
 }
 
@@ -283,6 +288,15 @@ func (p *printer) finding(f hunt.Found) error {
 
 // show prints the first finding on one screen, and names the others. A verbose hunt prints all in full.
 func (p *printer) show(f hunt.Found, dir string) (err error) {
+	if p.config.Lists() && !p.verbose {
+		entry := reportOf(f, dir)
+		entry.MoreCommands = []reports.Detail{{Label: "Report", Text: filepath.Join(dir, hunt.PageFile)}, {Label: "Signature", Text: f.Finding.Signature}}
+		entry.Files = nil
+		p.list = append(p.list, entry)
+		if len(p.list) > 1 {
+			return nil
+		}
+	}
 	if p.inFull && !p.verbose {
 		_, err = printable.Fprintf(p.out, "also: %s\n", reports.Finding{Record: reports.Record{Finding: f.Finding}}.Heading())
 		return err
@@ -362,9 +376,11 @@ func (p *printer) end(r *regression.Result, taught group, interrupted bool) {
 		p.pass(r)
 		return
 	}
-	if len(found) == 1 && len(taught.found) == 0 && !p.config.KeepGoing { // a table would repeat its report
+	switch {
+	case len(p.list) > 0, len(found) == 1 && len(taught.found) == 0 && !p.config.KeepGoing: // a table would repeat the reports
 		printable.Fprintf(p.out, "  Signature:     %s\n", found[0].Finding.Signature)
-	} else {
+		_ = reports.List(p.out, p.list) // like the lines around it
+	default:
 		printFindings(p.out, own, taught)
 	}
 	printBrief(p.out, s, own.title, p.config.KeepGoing)

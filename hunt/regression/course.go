@@ -72,6 +72,7 @@ func (t *Test) Config() (hunt.Config, error) {
 		Shrink: t.ShrinkRuns(), Confirm: defaults.Confirmations, Canary: defaults.CanaryRuns,
 		KeepGoing: x.KeepGoing || t.goesOnUnasked(), FinishSweep: t.finishesSweep && x.Seeds == "" && x.For == 0,
 	}
+	c.FirstOnly = !x.KeepGoing && x.Origin("keep-going").Name != ""
 	c.ClientsUnstated = x.Facts&settings.OneProgram != 0 && x.Clients == 0
 	ofUser := func(s *scenarios.Scenario) bool { return s.Test != nil || !inProcess(s) }
 	c.ShrinkByCost = x.Shrink == nil && (t.inGo || slices.ContainsFunc(t.Scenarios, ofUser))

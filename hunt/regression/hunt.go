@@ -151,14 +151,17 @@ func (r *Result) planShows(f hunt.Found) bool {
 	})
 }
 
-// keepFindings keeps the most informative finding. A test that keeps going keeps them all.
+// keepFindings keeps the most informative finding. A test that keeps going, or lists its bugs, keeps them all.
 func (r *Result) keepFindings(ctx context.Context, found []hunt.Found) {
 	found = slices.DeleteFunc(found, r.tolerates)
-	slices.SortStableFunc(found, func(a, b hunt.Found) int { return r.rank(a) - r.rank(b) })
+	lists := r.Seeds.Config.Lists()
+	if !lists {
+		slices.SortStableFunc(found, func(a, b hunt.Found) int { return r.rank(a) - r.rank(b) })
+	}
 	for i, f := range withCrashesTogether(found) {
 		x, signature := Finding{Found: f}, f.Finding.Signature
 		switch {
-		case i > 0 && !r.Settings.KeepGoing || r.planShows(f):
+		case i > 0 && !r.Settings.KeepGoing && !lists || r.planShows(f):
 			r.Others = append(r.Others, f)
 			continue
 		case f.Unconfirmed(): // as a regression test it would pass, and so claim that the bug is fixed

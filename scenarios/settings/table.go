@@ -180,7 +180,7 @@ var Rows = []Row{
 		field:   func(s *Settings) value { return count{&s.Shrink} },
 	},
 	{
-		Name: "keep-going", Help: "continue after the first finding",
+		Name: "keep-going", Help: "go through all seeds after a finding; false stops at the first",
 		Affects: Hunt,
 		field:   func(s *Settings) value { return toggle{&s.KeepGoing} },
 	},
