@@ -97,17 +97,19 @@ func RemoveUnaskedPauses(s *Scenario, p *Plan) bool {
 }
 
 // startupOf says which of several start-ups a seed has, from 0. Only the seeds of a pull request have more than that of their
-// root, because later roots bring their own. A JVM's start costs as much as many runs.
+// root, because later roots bring their own. The first strong seeds share one, and with it the snapshots from which their clients
+// restart. A JVM's start costs as much as many runs.
 func (s *Scenario) startupOf(seed uint64) uint64 {
-	const seedsPerStartup, seedsPerJavaStartup = 4, 8
+	const seedsPerStartup, seedsPerJavaStartup = 3, 4
 	varies := s.Settings.Facts&settings.OwnTest != 0 && s.unknownGuests && s.Service != noService
-	switch {
-	case !varies || seed > defaults.SeedsPerRoot || s.Settings.Omits(settings.Thorough) && !s.isThorough():
+	if !varies || seed <= defaults.FirstStrongSeeds || seed > defaults.SeedsPerRoot || s.Settings.Omits(settings.Thorough) && !s.isThorough() {
 		return 0
-	case s.runsJava():
-		return (max(seed, 1) - 1) / seedsPerJavaStartup
 	}
-	return (max(seed, 1) - 1) / seedsPerStartup
+	later := min(seed, defaults.TestSeeds) - defaults.FirstStrongSeeds - 1
+	if s.runsJava() {
+		return 1 + later/seedsPerJavaStartup
+	}
+	return 1 + later/seedsPerStartup
 }
 
 // IsUnasked reports whether a fault kills or pauses a client only because its seed is strong.

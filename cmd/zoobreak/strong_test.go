@@ -67,17 +67,16 @@ const holdsLock = patientKazoo + `import threading
 doubt = threading.Event()
 zk.add_listener(lambda state: doubt.set())
 while True:
-    lock = zk.Lock("/lock")
+    doubt.clear()
     try:
-        doubt.clear()
-        if lock.acquire(timeout=2) and not doubt.is_set():
+        node = zk.exists("/lock") or zk.create("/lock", ephemeral=True, include_data=True)[1]
+        if zk.client_id and node.ephemeralOwner == zk.client_id[0] and not doubt.is_set():
             print("zoobreak: acquired", flush=True)
-            doubt.wait(0.3)
+            doubt.wait()
             print("zoobreak: released", flush=True)
     except kazoo.exceptions.KazooException:
         pass
-    zk.retry(lock.release)
-    time.sleep(0.1)
+    time.sleep(0.5)
 `
 
 func TestAnOverlapThatNeedsAnUnaskedPauseIsANote(t *testing.T) {
@@ -85,7 +84,7 @@ func TestAnOverlapThatNeedsAnUnaskedPauseIsANote(t *testing.T) {
 		return
 	}
 	hunt := func(flags ...string) result {
-		return huntByDefault(t, holdsLock, "", append(flags, "--clients=2", "--seeds=5..5", "--without=thorough,kills,expire")...)
+		return huntByDefault(t, holdsLock, "", append(flags, "--clients=2", "--seeds=1..4", "--without=thorough,kills,expire")...)
 	}
 	r := hunt("-v")
 	require.Zero(t, r.code, r.out)

@@ -6,11 +6,15 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/sim/fault"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
 // These patterns go beyond the contract of a short seed. Each has a run of its own, so a seed keeps its default runs.
 
 var needsThorough = Need{"", func(s *System) bool { return s.Thorough }}
+
+// With these shares, the first strong seeds miss no pattern.
+var oncePerTest, twicePerTest = oneIn(defaults.FirstStrongSeeds), oneIn(defaults.FirstStrongSeeds / 2)
 
 func thoroughPattern(name, summary string, share Share, draw func(*Draft), needs ...Need) *Pattern {
 	needs = append([]Need{needsThorough, needsDefaults, needsFaults}, needs...)
@@ -33,7 +37,7 @@ func (d *Draft) lullBetween(lastFault, nextFault clock.Span) {
 
 var aged = thoroughPattern("aged",
 	"The faults of a first run come after 35 s to 5 minutes without any, when caches have expired and periodic tasks have come round.",
-	oneIn(5), delayFirstRun)
+	twicePerTest, delayFirstRun)
 
 // delayFirstRun goes through the seeds by its turns, so that it misses no pattern. Periods of minutes are rarer, and dearer.
 func delayFirstRun(d *Draft) {
@@ -59,7 +63,7 @@ func delayFirstRun(d *Draft) {
 
 var lookupsAfterExpiry = thoroughPattern("lookups-after-expiry",
 	"After 35 s, each client's session expires, and its lookups fail from the first or a later one that it then makes.",
-	oneIn(10), failLookupsOfNewSession, needsEnsembleClients)
+	oncePerTest, failLookupsOfNewSession, needsEnsembleClients)
 
 // failLookupsOfNewSession takes later lookups in turn, because some clients also resolve names to reconnect, and so would learn of
 // the expiry only when lookups work again.
@@ -79,7 +83,7 @@ func failLookupsOfNewSession(d *Draft) {
 
 var absentMinority = thoroughPattern("absent-minority",
 	"One server of ZooKeeper stays silent or down for 2 to 5 minutes, depending on the session, and clients must reconnect meanwhile.",
-	oneIn(10), keepServerAway, needsEnsembleClients, needsServers(3))
+	oncePerTest, keepServerAway, needsEnsembleClients, needsServers(3))
 
 // keepServerAway lasts long enough for a stall after the failover to count. The resets make each client choose a server again.
 func keepServerAway(d *Draft) {
@@ -101,7 +105,7 @@ func keepServerAway(d *Draft) {
 
 var halfOpen = thoroughPattern("half-open",
 	"The connections of a host are reset at one end, and the other end learns of it only when it sends. The ends and the hosts take turns.",
-	oneIn(5), resetInSilence, needsPeers, needsKind(fault.Reset))
+	twicePerTest, resetInSilence, needsPeers, needsKind(fault.Reset))
 
 func resetInSilence(d *Draft) {
 	c := fault.Clause{Kind: fault.Reset, Side: []string{fault.Dialer, fault.Acceptor}[d.Turn%2], At: d.drawer().span("at", startUp, d.Menu.Until)}

@@ -11,7 +11,7 @@ import (
 
 var outlastedLimit = thoroughPattern("outlasted-limit",
 	"All clients are cut off for longer than their longest deadline that holds during faults, if that is 5 s to 10 minutes.",
-	oneIn(10), outlastLimit, needsClients, needsKind(fault.Cut)).aimedByFirstRun(func(o Observation) bool { return o.LongestLimit > 0 })
+	oncePerTest, outlastLimit, needsClients, needsKind(fault.Cut)).aimedByFirstRun(func(o Observation) bool { return o.LongestLimit > 0 })
 
 func (p *Pattern) aimedByFirstRun(wanted func(Observation) bool) *Pattern {
 	p.Alone.ByFirstRun, p.Alone.Wanted = true, wanted
@@ -34,7 +34,7 @@ func outlastLimit(d *Draft) {
 
 var silentReply = thoroughPattern("silent-reply",
 	"A write takes effect, and its client then hears nothing for over a session. The servers are down meanwhile, so that session survives.",
-	oneIn(10), loseReplyInSilence, needsEnsembleClients, needsKind(fault.Cut), needsKind(fault.PowerLoss))
+	oncePerTest, loseReplyInSilence, needsEnsembleClients, needsKind(fault.Cut), needsKind(fault.PowerLoss))
 
 // loseReplyInSilence holds the reply back by a cut, and discards it by a power loss. Every second turn spares the set-up.
 func loseReplyInSilence(d *Draft) {
@@ -54,7 +54,7 @@ func loseReplyInSilence(d *Draft) {
 
 var frozenServer = thoroughPattern("frozen-server",
 	"For three sessions, one server accepts connections and answers nothing. Each client must reconnect three times.",
-	oneIn(10), freezeServer, needsEnsembleClients, needsServers(3), needsKind(fault.Pause))
+	oncePerTest, freezeServer, needsEnsembleClients, needsServers(3), needsKind(fault.Pause))
 
 func freezeServer(d *Draft) {
 	const gap = clock.Span(2500 * time.Millisecond) // a Java client needs up to 2 s to reconnect

@@ -36,7 +36,7 @@ func FreshSeed(random uint64) uint64 { return 1 + SeedsPerRoot*(1<<15+random%(1<
 
 // The seeds up to FirstStrongSeeds are strong, and later one in StrongSeedEvery. That is a prime, so that it shares no factor with
 // the periods in which patterns go through their cases.
-const FirstStrongSeeds, StrongSeedEvery = 8, 11
+const FirstStrongSeeds, StrongSeedEvery = 8, 19
 
 // IsStrongSeed reports whether a seed's number makes it strong, in a test that has strong seeds.
 func IsStrongSeed(seed uint64) bool { return seed <= FirstStrongSeeds || seed%StrongSeedEvery == 0 }

@@ -55,7 +55,7 @@ SETTINGS = {
     "shrink": (
         "number", "the most runs to spend on shrinking a finding; 0 reports it as found"),
     "keep-going": (
-        "", "continue after the first finding"),
+        "", "go through all seeds after a finding; false stops at the first"),
     "no-neighbors": (
         "", "run only the exact saved plans, and no plans near them"),
     "packages": (
