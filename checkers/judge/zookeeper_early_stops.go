@@ -41,7 +41,7 @@ func (j *judge) mayLackStopped(e *entry) bool {
 // mayNeed is false for a peer of those that ran on. A program must cope when one of those leaves.
 func (j *judge) mayNeed(e *entry, stop recorded.EarlyStop) bool {
 	own, lacking := j.compareRequests(stop)
-	writes := slices.DeleteFunc(slices.Clone(own), held.IsRead)
+	writes := slices.DeleteFunc(slices.Clone(own), func(op *history.Op) bool { return held.IsRead(op) || j.makesSharedParent(op) })
 	switch {
 	case e.Rule == programs.ViewConverges && j.writesViewed(e, stop.Client): // its next write would repair a view that has missed one
 		return false
@@ -51,6 +51,13 @@ func (j *judge) mayNeed(e *entry, stop recorded.EarlyStop) bool {
 		return len(writes) > 0 || len(j.Process(stop.Client).Dials) == 0 // the second can only be serving the others
 	}
 	return len(own) > 0 || lacking > 0 || len(j.Requests(stop.Client, 0, held.Endless)) == 0 // faults may have kept it from its own work
+}
+
+// makesSharedParent reports whether a request has created a node in which other clients create theirs. Any peer that comes first does.
+func (j *judge) makesSharedParent(op *history.Op) bool {
+	return held.IsCreate(op) && slices.ContainsFunc(j.Ops, func(other history.Op) bool {
+		return other.Client != op.Client && held.IsCreate(&other) && other.Path != op.Path && held.Within(other.Path, op.Path)
+	})
 }
 
 // compareRequests returns the requests of a client before its stop whose like no client has sent that ran on. It also counts

@@ -194,6 +194,10 @@ func failuresOf(x *held.Index, exit *history.Fact, within time.Duration, broad b
 			add(f.On.Seq, f.On.At, "it had lost its connection")
 		case f.Is("cut", "isolate"):
 			add(f.On.Seq, min(f.End(), exit.At), "it had been cut off")
+		case f.Is("hold", "slowlink"):
+			if closing := closeDuring(x, exit, f); closing != nil {
+				add(closing.Call, closing.CallAt, "it had closed its session while it waited for a delayed reply")
+			}
 		}
 	}
 	for i := 0; x.Facts[i].Seq < exit.Seq; i++ {
@@ -206,4 +210,19 @@ func failuresOf(x *held.Index, exit *history.Fact, within time.Duration, broad b
 		}
 	}
 	return all
+}
+
+// closeDuring returns the request by which a program has closed its session without the reply that a fault delayed, or nil.
+// That is how a program's own timeout shows.
+func closeDuring(x *held.Index, exit *history.Fact, delay held.Fault) *history.Op {
+	requests := x.Requests(exit.Client, 0, exit.Seq)
+	closing := held.Last(requests, held.IsClose)
+	if closing == nil || closing.CallAt < delay.On.At || closing.CallAt > delay.End() {
+		return nil
+	}
+	isAwaited := func(op *history.Op) bool { return held.IsAboutNode(op) && op.Call < closing.Call && closing.Call < op.Return }
+	if !slices.ContainsFunc(requests, isAwaited) {
+		return nil
+	}
+	return closing
 }

@@ -137,7 +137,7 @@ func (h hunt) brokenWithoutFinding(k Kind) law {
 
 // brokenBySilence allows a program to give up where the manual does: in a long outage, or at a fault after the usual duration.
 func (h hunt) brokenBySilence(k Kind) law {
-	hasGivenUp := k == Quits && h.says(`giving up .* before it was told to stop`)
+	hasGivenUp := k == Quits && h.says(`(gave|giving) up .* before it was told to stop`)
 	if !h.truth.isCertain(k) || hasGivenUp || traces[k].rules != "" && h.lists("excused", k) {
 		return ""
 	}

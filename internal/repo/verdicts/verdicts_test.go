@@ -51,8 +51,10 @@ func TestVerdictsInTierB(t *testing.T) {
 	slowtest.Rebuilds(t)
 	const acquiresOnlyInFurtherRuns, failsOnlyInAControlRun, crashesAtAGoodbye = "284633057", "95925787", "95925957"
 	const panicsOnlyInAControlRun, relapsesWithoutFaults = "900338159", "60282523"
+	const quitsAtItsOwnTimeout, failsWhenAPeerLeaves = "70510082", "70510163"
 	usual := strings.Join([]string{
 		"1..8", acquiresOnlyInFurtherRuns, failsOnlyInAControlRun, crashesAtAGoodbye, panicsOnlyInAControlRun, relapsesWithoutFaults,
+		quitsAtItsOwnTimeout, failsWhenAPeerLeaves,
 	}, ",")
 	inGo("B", allFaults).check(t, numbers(t, usual, 800))
 }
