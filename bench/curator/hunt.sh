@@ -16,6 +16,6 @@ failure() {
 for mistake in "${mistakes[@]}"; do
   rm -rf zoobreak-plans # the plan of one mistake must not find the next
   log=target/$mistake.log start=$SECONDS result=passes
-  mvn -B test -Dsession="${SESSION:-4}" -Dmistake="${mistake#correct}" >"$log" 2>&1 || result=$(failure "$log")
+  mvn -B test -Dzoobreak.keep-going=false -Dsession="${SESSION:-4}" -Dmistake="${mistake#correct}" >"$log" 2>&1 || result=$(failure "$log")
   printf '%-23s %3d s  %s\n' "$mistake" $((SECONDS - start)) "${result:-error: see $log}"
 done

@@ -56,7 +56,7 @@ func (h hunter) find(scenario, bug string) (result, error) {
 
 // hunt runs seeds until one fails, and shrinks nothing.
 func (h hunter) hunt(scenario, bug string) (result, error) {
-	c := exec.Command(h.zoobreak, "hunt", filepath.Join(h.dir, scenario+".yaml"), "--json", "--shrink", "0", "--workers", strconv.Itoa(h.workers),
+	c := exec.Command(h.zoobreak, "hunt", filepath.Join(h.dir, scenario+".yaml"), "--json", "--shrink", "0", "--keep-going=false", "--workers", strconv.Itoa(h.workers),
 		"--seeds", fmt.Sprintf("%d..%d", h.first, h.first+h.seeds-1), "--out", filepath.Join(h.dir, "out", scenario, bug))
 	var complaint bytes.Buffer
 	c.Env, c.Stderr = append(os.Environ(), "BUG="+bug), &complaint

@@ -55,6 +55,7 @@ func (h *hunter) hunt(m coord.Mistake, first, last int, flags ...string) (*findi
 	}
 	defer os.RemoveAll(dir)
 	flags = append(flags, fmt.Sprintf("-zoobreak.seeds=%d..%d", first, last), "-zoobreak.workers=1") // more would run seeds ahead, in vain
+	flags = append(flags, "-zoobreak.keep-going=false")
 	if !h.shrinks {
 		flags = append(flags, "-zoobreak.shrink=0")
 	}

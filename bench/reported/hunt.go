@@ -97,7 +97,7 @@ func isReplay(option string) bool { return strings.HasPrefix(option, "plan=") }
 func (t test) run(name, option string) (result, error) {
 	log := filepath.Join(t.dir(), name+".txt")
 	cmd := t.command(option)
-	cmd.Dir, cmd.Env = t.dir(), append(os.Environ(), "ZOOBREAK_THOROUGH=1")
+	cmd.Dir, cmd.Env = t.dir(), append(os.Environ(), "ZOOBREAK_THOROUGH=1", "ZOOBREAK_KEEP_GOING=false")
 	output, failure := cmd.CombinedOutput()
 	r := result{text: string(output), passed: failure == nil}
 	if err := errors.Join(os.WriteFile(log, output, 0o644), r.takeFinding(t.dir(), name)); err != nil {

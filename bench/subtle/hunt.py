@@ -195,7 +195,7 @@ def main() -> None:
         if arguments.mode == "budgets":
             print_budgets(tests, mistakes)
         elif arguments.mode == "hunt":
-            settings = ["for=24h", "keep-going=false"] if arguments.timed else [ENDLESS]
+            settings = ["for=24h" if arguments.timed else ENDLESS, "keep-going=false"]
             found = sum(hunt(tests, mistake, settings, budgets[service_of(mistake)]) for mistake in mistakes)
             print(f"found {found} of {len(mistakes)}")
         else:
