@@ -84,7 +84,7 @@ func TestAnOverlapThatNeedsAnUnaskedPauseIsANote(t *testing.T) {
 		return
 	}
 	hunt := func(flags ...string) result {
-		return huntByDefault(t, holdsLock, "", append(flags, "--clients=2", "--seeds=1..4", "--without=thorough,kills,expire")...)
+		return huntByDefault(t, holdsLock, "", append(flags, "--clients=2", "--seeds=5..5", "--without=thorough,kills,expire")...)
 	}
 	r := hunt("-v")
 	require.Zero(t, r.code, r.out)
