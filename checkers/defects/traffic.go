@@ -107,7 +107,7 @@ func (s *symptom) exists(p wire.Path) bool {
 	return slices.ContainsFunc(s.lastChanges(), func(c *history.Fact) bool { return c.Path == p && !c.Guest.Missing })
 }
 
-// usesLibrary reports whether a package of Go has dialed for a process. That of a real process is "".
+// usesLibrary reports whether a package of Go has dialed for a process. That of a program in another language is "".
 func (s *symptom) usesLibrary(client int, importPath string) bool {
 	return slices.ContainsFunc(s.Process(client).Dials, func(f *history.Fact) bool { return f.Guest.Library == importPath })
 }

@@ -22,7 +22,7 @@ func usesCurrentZK(x *held.Index, client int) bool {
 	return slices.ContainsFunc(x.Process(client).Dials, func(f *history.Fact) bool { return f.Guest.Library == currentZK })
 }
 
-// usesGoLibrary is false for a real process, whose dials name no library.
+// usesGoLibrary is false for a program in another language, whose dials name no library.
 func usesGoLibrary(x *held.Index, client int) bool {
 	return slices.ContainsFunc(x.Process(client).Dials, func(f *history.Fact) bool { return f.Guest.Library != "" })
 }

@@ -8,24 +8,36 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/sim/callsites/golang"
+	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 	"github.com/zoobreak/zoobreak/sim/internal/stacks/remote"
 )
 
-// noteDialer shows the companion who connects a socket. Unlike call sites, every run needs that: the checkers know the defects
-// of some libraries, and tell leaks apart by where they were dialed.
-func (t *thread) noteDialer(s *socket.Socket) {
-	if c := t.host.guest.config.Companion; c != nil {
-		c.Dials(s, t.goStack())
+// noteDialer notes who connects a socket. Unlike call sites, every run needs that: the checkers know the defects of some
+// libraries, and tell leaks apart by where they were dialed. Outside a Go test, only the clients of ZooKeeper matter.
+func (t *thread) noteDialer(s *socket.Socket, port uint16) {
+	switch g := t.host.guest; {
+	case g.config.Companion != nil:
+		g.config.Companion.Dials(s, t.goStack())
+	case port == uint16(record.ZooKeeperPort) && s.Type() == socket.Stream:
+		if b, err := golang.Open(t.Executable()); err == nil {
+			g.dialers[s] = goroutines.LibraryIn(t.stackIn(b))
+		}
 	}
 }
 
 // goStack returns that of the goroutine whose call the thread makes. It is empty if it cannot be read.
-func (t *thread) goStack() (stack goStack) {
+func (t *thread) goStack() goStack {
 	if b := t.host.guest.goBinary(t.process.executable); b != nil {
-		var m remote.Memory
-		_ = m.Visit(t.Thread, func() { stack = b.Loaded(t.auxv).StackOf(&m, t.id) })
+		return t.stackIn(b)
 	}
+	return nil
+}
+
+func (t *thread) stackIn(b *golang.Binary) (stack goStack) {
+	var m remote.Memory
+	_ = m.Visit(t.Thread, func() { stack = b.Loaded(t.auxv).StackOf(&m, t.id) })
 	return stack
 }
 

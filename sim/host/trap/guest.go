@@ -56,6 +56,7 @@ type Guest struct {
 	alive      bool
 	step       *Step // runs in place of the program
 	ports      []dialedPort
+	dialers    map[*socket.Socket]string // the Go package behind each pending connection to ZooKeeper
 	taps       []*tap
 	breaks     []clock.Instant // see ErrorExit
 	reader     *lines.Reader
@@ -156,6 +157,7 @@ func (g *Guest) Start() {
 	}
 	g.waitsSince, g.tests, g.signalled = clock.Never, lines.TestReport{}, nil
 	g.output, g.refusals, g.breaks, g.startedAt = tail{}, nil, nil, g.kernel.Now()
+	g.dialers = map[*socket.Socket]string{}
 	g.script.restart()
 	g.machine.Record.Start()
 	g.transcribe("[simulator] the program starts")
@@ -178,7 +180,8 @@ func (g *Guest) dialed(s *socket.Socket, to netip.AddrPort, errno syscall.Errno)
 	if host := to.Addr().Unmap(); !slices.Contains(g.dialedHosts, host) {
 		g.dialedHosts = append(g.dialedHosts, host)
 	}
-	d := record.Dialed{To: net.MakeAddr(to.Addr().Unmap().String(), net.Port(to.Port()))}
+	d := record.Dialed{To: net.MakeAddr(to.Addr().Unmap().String(), net.Port(to.Port())), Library: g.dialers[s]}
+	delete(g.dialers, s)
 	if c := g.config.Companion; c != nil {
 		d.Library = c.Dialed(s, d.To, errno == 0)
 	}

@@ -185,7 +185,7 @@ func (t *thread) connect(d *description, s *socketFile) result {
 	}
 	t.host.guest.commands.connects(t.process.id)
 	t.noteConnect(to.IP)
-	t.noteDialer(s.Socket)
+	t.noteDialer(s.Socket, to.IP.Port())
 	if !d.blocks() {
 		return fail(s.Connect(to))
 	}
