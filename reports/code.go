@@ -47,7 +47,11 @@ func (c *CodeCoverage) PackageTable() Table {
 	t := Table{Head: []string{"package", "statements reached", "error branches reached"}}
 	for _, p := range c.Packages {
 		permille := 1000 * p.Reached / max(p.Statements, 1) // rounded down, so that 100 % means all
-		t.add(p.Path, fmt.Sprintf("%d.%d %% of %d", permille/10, permille%10, p.Statements), p.branches())
+		reached := fmt.Sprintf("%d.%d %% of %d", permille/10, permille%10, p.Statements)
+		if p.DataFile != "" {
+			reached = "see " + p.DataFile
+		}
+		t.add(p.Path, reached, p.branches())
 	}
 	return t
 }

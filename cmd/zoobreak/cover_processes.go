@@ -13,8 +13,10 @@ import (
 	"sync"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/codecov"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
@@ -25,9 +27,9 @@ import (
 const coverageFolder = "coverage"
 
 // coversProcesses reports whether the setting cover is about the user's programs, and not about zoobreak's own code. On its
-// own, the flag means the latter unless a command names Java or Python.
+// own, the flag means the latter unless a command names Java, Python, or a Go program that was built with -cover.
 func (f huntFlags) coversProcesses(hunted []*scenarios.Scenario) bool {
-	if f.set.Origin("cover").Source == settings.Flag && len(f.test.folders) == 0 && !slices.ContainsFunc(hunted, namesJavaOrPython) {
+	if f.set.Origin("cover").Source == settings.Flag && len(f.test.folders) == 0 && !slices.ContainsFunc(hunted, namesMeasurable) {
 		return false
 	}
 	return f.set.Cover && !f.all && slices.ContainsFunc(hunted, hasUsersPrograms)
@@ -35,8 +37,10 @@ func (f huntFlags) coversProcesses(hunted []*scenarios.Scenario) bool {
 
 var javaOrPython = regexp.MustCompile(`(^|[/\s])(java|python[\d.]*|pytest)(\s|$)|\.(py|jar)\b`)
 
-func namesJavaOrPython(s *scenarios.Scenario) bool {
-	return slices.ContainsFunc(commandsOf(s), func(c *scenarios.Command) bool { return slices.ContainsFunc(c.Args, javaOrPython.MatchString) })
+func namesMeasurable(s *scenarios.Scenario) bool {
+	return slices.ContainsFunc(commandsOf(s), func(c *scenarios.Command) bool {
+		return slices.ContainsFunc(c.Args, javaOrPython.MatchString) || cover.IsCoveredGo(c.Args, c.Dir)
+	})
 }
 
 func hasUsersPrograms(s *scenarios.Scenario) bool {
@@ -72,18 +76,19 @@ func (f huntFlags) huntAndCover(ctx context.Context, cfg hunt.Config, announce f
 		runs = append(runs, trial.New(t.Of.Name, trial.Source{Seed: t.Seed, Plan: t.Plan}, trial.Sample))
 	}
 	announce(fmt.Sprintf("repeating %s to measure their coverage", count(len(runs), "run")))
-	results, err := f.measure(ctx, cfg.Scenarios, runs)
-	if err == nil && len(results) == 0 {
-		err = errors.New("no JVM or Python was measured; one in a container, or a Python with -E, -I or -S, cannot be")
+	code, err := f.measure(ctx, cfg.Scenarios, runs)
+	if err == nil && len(code.Packages) == 0 {
+		err = errors.New("no JVM or Python was measured, and no Go program that was built with -cover; " +
+			"a JVM or Python in a container, or a Python with -E, -I or -S, cannot be")
 	}
 	if err != nil {
-		results = []cover.Result{{Language: "Java and Python", Err: err}}
+		code = codeCoverageOf([]cover.Result{{Language: "your programs", Err: err}})
 	}
-	summary.Code = codeCoverageOf(results)
+	summary.Code = code
 	return summary, found, nil
 }
 
-func (f huntFlags) measure(ctx context.Context, hunted []*scenarios.Scenario, runs []trial.Trial) ([]cover.Result, error) {
+func (f huntFlags) measure(ctx context.Context, hunted []*scenarios.Scenario, runs []trial.Trial) (*reports.CodeCoverage, error) {
 	target, name := f.coverTarget(hunted)
 	dir := filepath.Join(f.out, coverageFolder)
 	if err := hunt.MakeOut(f.out); err != nil {
@@ -102,7 +107,36 @@ func (f huntFlags) measure(ctx context.Context, hunted []*scenarios.Scenario, ru
 			return nil, err
 		}
 	}
-	return session.Results(ctx, dir, name), nil
+	code := codeCoverageOf(session.Results(ctx, dir, name))
+	ofGo, err := goCoverageOf(session, target.Dirs[0], filepath.Join(dir, name+".out"))
+	if err != nil {
+		ofGo = codeCoverageOf([]cover.Result{{Language: "Go", Err: err}})
+	}
+	code.Packages, code.Unreached = append(code.Packages, ofGo.Packages...), append(code.Unreached, ofGo.Unreached...)
+	return code, nil
+}
+
+// goCoverageOf finds the sources from a directory, and also writes a profile for go tool cover.
+func goCoverageOf(session *cover.Session, dir, profile string) (*reports.CodeCoverage, error) {
+	programs, err := session.GoPrograms()
+	if len(programs) == 0 {
+		return &reports.CodeCoverage{}, err
+	}
+	var samples []codecov.Sample
+	for _, p := range programs {
+		if p.Problem != "" {
+			return nil, fmt.Errorf("a program of %s cannot be measured: %s", p.Module, p.Problem)
+		}
+		if err := codecov.Supported(p.Release); err != nil {
+			return nil, err
+		}
+		samples = append(samples, codecov.Sample(p.Coverage))
+	}
+	tally, err := codecov.TallyOfSamples(samples, dir)
+	if err != nil {
+		return nil, err
+	}
+	return tally.Report(), ownfiles.WriteFile(profile, tally.Profile())
 }
 
 // coverTarget also returns a name that is the same for each hunt of one test, so that new data replaces the old.

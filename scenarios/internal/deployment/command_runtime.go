@@ -118,6 +118,7 @@ func (d *Deployment) config(spec guest.Spec, role resolved.Role, p *program.Prog
 		Forecasts:  d.options.Forecasts,
 		Secret:     secret,
 		Mask:       d.liveMask,
+		Covered:    cover.GoCollector(),
 		Sites:      d.sites,
 		Opened:     d.inputRecorder(),
 		Root:       d.startsAsRoot(role.Name),

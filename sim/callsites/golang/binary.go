@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"runtime/debug"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -21,12 +23,15 @@ type Binary struct {
 	// Module is the path of its main module, and Main the file of its main function where it was built.
 	Module, Main string
 	IsTest       bool
-	IsPIE        bool // it is position-independent
+	IsPIE        bool   // it is position-independent
+	IsCovered    bool   // it was built with -cover
+	Release      string // of Go
 
 	entry        uint64 // like all addresses here, that in the file
 	table        *table
 	runtime      runtimeLayout
 	standardRoot string
+	coverage     coverageLayout
 
 	mu    sync.Mutex
 	calls map[uint64]call // by program counter
@@ -82,6 +87,10 @@ func open(path string) (*Binary, error) {
 	}
 	b := &Binary{Module: build.Main.Path, IsTest: strings.HasSuffix(build.Path, ".test"), calls: map[uint64]call{}}
 	b.IsPIE, b.entry = f.Type == elf.ET_DYN, f.Entry
+	b.IsCovered, b.Release = slices.Contains(build.Settings, debug.BuildSetting{Key: "-cover", Value: "true"}), build.GoVersion
+	if b.IsCovered {
+		b.coverage = findCoverage(f)
+	}
 	var m remote.Memory
 	x := &image{File: f}
 	if err := m.Visit(x, func() { b.read(x, &m) }); err != nil {

@@ -1,9 +1,10 @@
 // Package golang reads the goroutines of a Go program while the simulator has stopped all its threads. It can also give
-// such a program its environment.
+// such a program its environment, and read its coverage counters.
 //
 // go test strips the symbols and the debugging information of its binaries. So this package uses only what the runtime itself
 // needs: the table of functions and lines, and the descriptions of types, which name the fields of a goroutine. It has no
 // offsets that depend on the release, apart from that table's format, which has not changed since Go 1.20.
+// Only coverage needs the symbols.
 //
 // Invariant: all that does not change comes from the file. What is read from a process then does not depend on a cache, which
 // the tapes of snapshots need.

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
+	"github.com/zoobreak/zoobreak/sim/callsites/golang"
 	"github.com/zoobreak/zoobreak/sim/callsites/processes"
 	"github.com/zoobreak/zoobreak/sim/host/delays"
 	"github.com/zoobreak/zoobreak/sim/host/machine"
@@ -50,6 +51,8 @@ type Config struct {
 	Secret bool
 	// Mask, if set, returns the secrets that are known by now, for the trace of system calls.
 	Mask func() *secret.Mask
+	// Covered, if set, gets the counters of each process that ends, if Go has built its executable with -cover.
+	Covered func(b *golang.Binary, c golang.Coverage, err error)
 	// Budget is shared by the guests of a run; nil: there are no limits.
 	Budget *budget.Budget
 	// Operator, if set, starts and ends the program, and takes its answers.

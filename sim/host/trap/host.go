@@ -256,6 +256,9 @@ func (h *host) close() {
 	}
 	h.over = true
 	h.endWaits(h.guest.kernel.Now())
+	for _, p := range h.processes {
+		p.reportCoverage()
+	}
 	h.cancelHealthCheck()
 	page := *h.page // the file systems read the clock once more
 	h.page = &page

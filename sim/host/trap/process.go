@@ -254,6 +254,7 @@ func (p *process) end(how Exit, stop func()) {
 	}
 	p.ended, p.exit = true, how
 	p.noteEnd(how)
+	p.reportCoverage()
 	for _, t := range p.threads() {
 		t.endWait(h.guest.kernel.Now())
 	}
