@@ -76,7 +76,7 @@ func New(front Front, x settings.Resolved, hunted []*scenarios.Scenario, own ...
 		Progress:  func(string) {}, BeforePlan: func(string) {}, AfterPlan: func(Plan) error { return nil }, Failing: func(hunt.Found) {},
 	}
 	for _, pattern := range x.Accept {
-		t.Accepted = append(t.Accepted, Acceptance{Rule: pattern})
+		t.Accepted = append(t.Accepted, Acceptance{Rule: pattern, Reason: x.ReasonFor(pattern)})
 	}
 	if x.NoNeighbors {
 		t.Neighbors.When = neighbors.Never

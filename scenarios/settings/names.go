@@ -29,7 +29,7 @@ func FromVariables(environ []string) (all []Entry) {
 		if strings.TrimSpace(text) == "" || slices.Contains(ownVariables, variable) || nearestVariable(variable) == "" {
 			continue
 		}
-		all = append(all, Entry{nameOf(strings.TrimPrefix(variable, variablePrefix)), text, Variable, variable})
+		all = append(all, Entry{Name: nameOf(strings.TrimPrefix(variable, variablePrefix)), Value: text, Source: Variable, Spelling: variable})
 	}
 	return all
 }

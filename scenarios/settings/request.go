@@ -31,6 +31,7 @@ type Entry struct {
 	Name, Value string
 	Source      Source
 	Spelling    string // of the name, for messages
+	Reason      string // for an acceptance, if the user has given one
 }
 
 // Ignored returns the warning for an entry that has no effect.

@@ -14,7 +14,7 @@ import (
 
 func entry(source Source, text string) Entry {
 	name, value, _ := strings.Cut(text, "=")
-	return Entry{name, value, source, name}
+	return Entry{Name: name, Value: value, Source: source, Spelling: name}
 }
 
 func resolve(t *testing.T, has Needs, entries ...Entry) Resolved {
@@ -114,7 +114,7 @@ func TestValuesOfStrict(t *testing.T) {
 		assert.Equal(t, want.stored, x.Stored()["strict"], text)
 		assert.Equal(t, want.flag, strings.Join(x.Flags(), " "), text)
 	}
-	_, err := Request{Entries: []Entry{{"strict", "3", Flag, "--strict"}}}.Resolve(Settings{})
+	_, err := Request{Entries: []Entry{{Name: "strict", Value: "3", Source: Flag, Spelling: "--strict"}}}.Resolve(Settings{})
 	assert.EqualError(t, err, `--strict is "3"; it must be 0, 1 or 2, or true or false`)
 
 	first, second := Settings{Strict: true}.Stored(), Settings{Strict: true, StrictWaits: true}.Stored()
@@ -123,8 +123,10 @@ func TestValuesOfStrict(t *testing.T) {
 }
 
 func TestNoVariableMakesTheCommandMissAnExpectedFinding(t *testing.T) {
-	variable := func(name, value string) Entry { return Entry{name, value, Variable, VariableOf(name)} }
-	calm, own := variable("no-faults", "1"), Entry{"seeds", "50", Test, "seeds"}
+	variable := func(name, value string) Entry {
+		return Entry{Name: name, Value: value, Source: Variable, Spelling: VariableOf(name)}
+	}
+	calm, own := variable("no-faults", "1"), Entry{Name: "seeds", Value: "50", Source: Test, Spelling: "seeds"}
 	for name, c := range map[string]struct {
 		request  Request
 		noFaults bool
@@ -133,11 +135,11 @@ func TestNoVariableMakesTheCommandMissAnExpectedFinding(t *testing.T) {
 	}{
 		"a file expects": {request: Request{Expects: true, Entries: []Entry{calm, variable("seeds", "5")}}, warnings: 2},
 		"a marker expects": {
-			request: Request{Entries: []Entry{{"expect", "x", Test, "expect"}, own, variable("seeds", "30")}}, seeds: "1..50", warnings: 1,
+			request: Request{Entries: []Entry{{Name: "expect", Value: "x", Source: Test, Spelling: "expect"}, own, variable("seeds", "30")}}, seeds: "1..50", warnings: 1,
 		},
 		"more seeds":     {request: Request{Expects: true, Entries: []Entry{own, variable("seeds", "60")}}, seeds: "1..60"},
 		"other seeds":    {request: Request{Expects: true, Entries: []Entry{own, variable("seeds", "7..8")}}, seeds: "7..8"},
-		"a flag":         {request: Request{Expects: true, Entries: []Entry{calm, {"no-faults", "true", Flag, "--no-faults"}}}, noFaults: true},
+		"a flag":         {request: Request{Expects: true, Entries: []Entry{calm, {Name: "no-faults", Value: "true", Source: Flag, Spelling: "--no-faults"}}}, noFaults: true},
 		"in Go":          {request: Request{From: GoTest, Expects: true, Entries: []Entry{calm}}, noFaults: true},
 		"no expectation": {request: Request{Entries: []Entry{calm, variable("seeds", "5")}}, noFaults: true, seeds: "1..5"},
 	} {

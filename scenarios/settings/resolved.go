@@ -32,6 +32,16 @@ func (x Resolved) Origin(name string) Entry {
 	return Entry{}
 }
 
+// ReasonFor returns why a pattern is accepted, or "".
+func (x Resolved) ReasonFor(pattern string) string {
+	for _, t := range x.taken {
+		if t.Value == pattern && t.Reason != "" {
+			return t.Reason
+		}
+	}
+	return ""
+}
+
 // Changes returns the entries that have changed a setting with one of the effects, from the given source on. The names
 // of a list are joined, and a switch is true, false or one of its levels.
 func (x Resolved) Changes(effects Effects, from Source) (all []Entry) {

@@ -80,6 +80,25 @@ func suggestSetting(err error) error {
 	return err
 }
 
+const acceptSetting = "accept"
+
+// settingValue is a literal, or an acceptance with its reason, whose keys are those of accepted.json.
+type settingValue struct {
+	Value  literal `json:"rule"`
+	Reason string  `json:"reason"`
+}
+
+func (v *settingValue) UnmarshalJSON(b []byte) error {
+	if b[0] != '{' {
+		return v.Value.UnmarshalJSON(b)
+	}
+	type fields settingValue
+	if jsonplace.Decode(b, (*fields)(v)) != nil || v.Value == "" || v.Reason == "" {
+		return errors.New(`it must be a text or a number; accept also takes {rule: PATTERN, reason: TEXT}, and a pattern with ": " needs quotes`)
+	}
+	return nil
+}
+
 // entriesIn returns the values of those settings in a file that the decoder has accepted.
 func entriesIn(file []byte) (all []settings.Entry, err error) {
 	var keys map[string]json.RawMessage
@@ -91,7 +110,7 @@ func entriesIn(file []byte) (all []settings.Entry, err error) {
 		if raw == nil || string(raw) == "null" {
 			continue
 		}
-		values := make([]literal, 1)
+		values := make([]settingValue, 1)
 		if r.IsList() && raw[0] == '[' {
 			err = json.Unmarshal(raw, &values)
 		} else {
@@ -101,7 +120,10 @@ func entriesIn(file []byte) (all []settings.Entry, err error) {
 			return nil, jsonplace.At(file, r.Key(), err)
 		}
 		for _, v := range values {
-			all = append(all, settings.Entry{Name: r.Name, Value: string(v), Source: settings.File, Spelling: r.Key()})
+			if v.Reason != "" && r.Name != acceptSetting {
+				return nil, jsonplace.At(file, r.Key(), errors.New("it must be a text or a number"))
+			}
+			all = append(all, settings.Entry{Name: r.Name, Value: string(v.Value), Source: settings.File, Spelling: r.Key(), Reason: v.Reason})
 		}
 	}
 	return all, nil
@@ -171,6 +193,12 @@ func withSettings(properties object) object {
 			value = object{"anyOf": []object{{"type": "boolean"}, {"enum": r.Levels()}}}
 		case r.IsSwitch():
 			value = object{"type": "boolean"}
+		case r.Name == acceptSetting:
+			reasoned := object{
+				"type": "object", "additionalProperties": false, "required": []string{"rule", "reason"},
+				"properties": object{"rule": text(), "reason": text()},
+			}
+			value = object{"anyOf": []object{text(), reasoned, list(object{"anyOf": []object{text(), reasoned}})}}
 		case r.IsList():
 			value = object{"anyOf": []object{text(), list(text())}}
 		case r.Form() == "time":
