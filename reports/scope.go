@@ -20,7 +20,8 @@ type Scope struct {
 	// Covers names the failures that a bound on the failure rate is about: "a crash or a hang".
 	Covers string `json:"covers"`
 
-	failures []string // the parts of Covers
+	failures []string // the parts of Covers, as programChecks has them
+	ofJobs   bool
 
 	silent silentClients
 }
@@ -32,6 +33,8 @@ const (
 	noCrashes       = "no process crashes, hangs or declares a failure"
 	finishes        = " finishes with exit code 0"
 	registerChecker = "linear-register"
+	valuesKept      = "no acknowledged value is lost, and none appears that was not written"
+	writesAcked     = "the workload had writes acknowledged"
 	// Every ready workload has this checker, and clients of this role.
 	acknowledgedChecker, workloadRole = "acknowledged", "workload"
 )
@@ -67,13 +70,13 @@ var programChecks = []struct {
 	{name: "leaders", holds: "no term has two leaders", failure: "a second leader"},
 	{name: "states", holds: "the servers agree at each applied index", failure: "a replica that differs"},
 	{name: registerChecker, holds: "the recorded reads and writes are linearizable", failure: "a wrong read"},
-	{name: opname.Checker, holds: "no acknowledged value is lost, and none appears that was not written", failure: lostWrite},
+	{name: opname.Checker, holds: valuesKept, failure: lostWrite},
 	{name: opname.Isolation, holds: "transactions keep their isolation level", failure: "an anomaly of transactions"},
 	{name: opname.ReadsLast, holds: "no value that was read is lost", failure: lostWrite},
 	{name: opname.LogPrefix, holds: "no read of the log has a hole", failure: "a wrong read"},
 	{name: opname.ReplicasAgree, holds: "the servers that answer come to agree", failure: "a wrong read"},
 	{name: "cas-works", holds: "some calls of cas succeed", failure: "a wrong read"},
-	{name: acknowledgedChecker, holds: "the workload had writes acknowledged", failure: lostWrite},
+	{name: acknowledgedChecker, holds: writesAcked, failure: lostWrite},
 }
 
 // serverChecks are the checkers of ZooKeeper's servers, which say nothing about a client.
@@ -84,7 +87,7 @@ func ScopeOf(endings outcome.Endings, declared outcome.Declared, examined map[st
 	if len(endings) == 0 {
 		return nil
 	}
-	s := &Scope{}
+	s := &Scope{ofJobs: declaresJobs(declared)}
 	ofZooKeeper := slices.ContainsFunc(serverChecks, func(name string) bool { return examined[name] > 0 })
 	s.addChecks(examined, declared, ofZooKeeper && slices.ContainsFunc(endings, func(r outcome.RoleEnding) bool { return r.Server }))
 	var servers []string
@@ -150,7 +153,8 @@ func (s *Scope) Lines() (lines []string) {
 func (s *Scope) addChecks(examined map[string]int, declared outcome.Declared, realZooKeeper bool) {
 	var failures []string
 	add := func(holds, failure string) {
-		if s.Checked = append(s.Checked, holds); !slices.Contains(failures, failure) {
+		s.Checked = append(s.Checked, s.Worded(holds))
+		if !slices.Contains(failures, failure) {
 			failures = append(failures, failure)
 		}
 	}
@@ -176,22 +180,25 @@ func (s *Scope) addChecks(examined map[string]int, declared outcome.Declared, re
 
 // DisclaimLosses is for a test that cannot show a lost write. It withdraws what the scope says about those. A nil Scope stays nil.
 func (s *Scope) DisclaimLosses() {
-	if s == nil || slices.Contains(s.Unchecked, lossesUnchecked) {
+	if s == nil || slices.Contains(s.Unchecked, s.Worded(lossesUnchecked)) {
 		return
 	}
 	for _, c := range programChecks {
 		if c.failure == lostWrite {
-			s.Checked = slices.DeleteFunc(s.Checked, func(holds string) bool { return holds == c.holds })
+			s.Checked = slices.DeleteFunc(s.Checked, func(holds string) bool { return holds == s.Worded(c.holds) })
 		}
 	}
-	s.Unchecked = append(s.Unchecked, lossesUnchecked)
+	s.Unchecked = append(s.Unchecked, s.Worded(lossesUnchecked))
 	s.cover(slices.DeleteFunc(s.failures, func(failure string) bool { return failure == lostWrite }))
 }
 
 const lostWrite, lossesUnchecked = "a lost write", "whether writes are lost: this test cannot show that"
 
 func (s *Scope) cover(failures []string) {
-	s.failures = failures
+	s.failures, failures = failures, slices.Clone(failures)
+	for i := range failures {
+		failures[i] = s.Worded(failures[i])
+	}
 	if last := len(failures) - 1; last > 0 {
 		failures = []string{strings.Join(failures[:last], ", "), failures[last]}
 	}

@@ -25,3 +25,22 @@ func TestAPassClaimsOnlyWhatItSaw(t *testing.T) {
 	require.Regexp(t, `(?s)clients reconnect.*no two clients.*one leader or holder`, checked)
 	require.NotRegexp(t, `reconnect|mutual exclusion`, unchecked)
 }
+
+func TestAPassOfJobsSpeaksOfJobs(t *testing.T) {
+	scope := func(kind string) *reports.Scope {
+		workers := outcome.Declared{{Role: "worker", Kinds: map[string]int{kind: 3}}}
+		return reports.ScopeOf(outcome.Endings{{Role: "worker"}}, workers, map[string]int{"workload": 3, "acknowledged": 3})
+	}
+	require.Equal(t, "a lost write", scope("acquired").Covers)
+
+	s := scope("done")
+	require.Contains(t, s.Checked, "every accepted job is done, and none that was not submitted")
+	require.NotRegexp(t, "writ|value", strings.Join(s.Checked, "\n")+s.Covers+s.Worded(reports.LostWrites))
+	s.DisclaimLosses()
+	require.Empty(t, s.Checked)
+	require.Contains(t, s.Unchecked, "whether jobs are lost: this test cannot show that")
+
+	s = scope("done")
+	s.Withdraw([]string{"workload", "acknowledged"})
+	require.Empty(t, s.Checked)
+}

@@ -16,7 +16,7 @@ func (s *Scope) Withdraw(checkers []string) {
 		claims, failures := []string{cmp.Or(correct.Checker(name), "the check "+name)}, []string(nil)
 		for _, check := range programChecks {
 			if check.name == name {
-				claims, failures = append(claims, check.holds), append(failures, check.failure)
+				claims, failures = append(claims, s.Worded(check.holds)), append(failures, check.failure)
 			}
 		}
 		for _, p := range premises {

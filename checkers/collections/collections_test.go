@@ -91,3 +91,19 @@ func TestAnEmptyReadDoesNotShowThatReadsLast(t *testing.T) {
 	check := collections.SetReadsLast().Check(record(`add|"1"|?; read||[]; probe; final read||[]`))
 	require.Equal(t, outcome.Vacuous, check.Verdict)
 }
+
+func TestFindingsOfJobsSpeakOfJobs(t *testing.T) {
+	require.Equal(t, outcome.Pass, collections.Jobs().Check(record(`submit|"1"; done|"1"; probe; final read||["1"]`)).Verdict)
+	for script, signature := range map[string]string{
+		`submit|"1"; submit|"2"; done|"1"; probe; final read||["1"]`: "QUEUE-lost: missing after the faults",
+		`submit|"1"; done|"7"`: "QUEUE-unexpected: never written",
+	} {
+		findings := collections.Jobs().Check(record(script)).Findings
+		require.Len(t, findings, 1, script)
+		require.Equal(t, signature, findings[0].Signature)
+		for _, text := range []string{findings[0].Message, findings[0].Headline, findings[0].Quote} {
+			require.Contains(t, text, "job")
+			require.NotRegexp(t, "writ|value|read", text)
+		}
+	}
+}

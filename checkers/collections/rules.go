@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/checkers/jepsenmodels"
+	models "github.com/zoobreak/zoobreak/checkers/jepsenmodels"
 	"github.com/zoobreak/zoobreak/checkers/optional"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/opname"
@@ -79,6 +79,9 @@ func (v valueRules) checker(examine func(*checkers.Evidence, *checkers.Result, w
 func Acknowledged() checkers.Checker {
 	return checkers.New(opname.Acknowledged, nil, func(e *checkers.Evidence, r *checkers.Result) {
 		acked, reason := 0, "no write of the workload was acknowledged"
+		if slices.ContainsFunc(e.Ops, func(op history.Op) bool { return opname.Is(&op, opname.Submit) }) {
+			reason = "no job of the workload was accepted"
+		}
 		lastError := ""
 		for i := 0; i < len(e.Ops) && e.Ops[i].Kind != history.Probe; i++ {
 			if op := &e.Ops[i]; opname.IsWrite(op) && op.Status == history.OK && op.Client != 0 { // that of the probe only showed readiness
@@ -93,16 +96,19 @@ func Acknowledged() checkers.Checker {
 	})
 }
 
+// The signatures of a value that should not exist.
+const neverWritten, writeFailed = "never written", "its write failed"
+
 // checkWritten reports the first of the values that no client had tried to write when the read returned.
 func (all writes) checkWritten(r *checkers.Result, read *history.Op, values ...string) {
 	for _, v := range values {
 		if w := all.byValue[v]; w == nil || w.Call > read.Return {
-			r.Find(all.rules.unexpected.ID, "never written", outcome.Bug, []uint64{read.Call},
+			r.Find(all.rules.unexpected.ID, neverWritten, outcome.Bug, []uint64{read.Call},
 				"%s read %q at %s, which no client had written", r.HostName(read.Client), history.Abridge([]byte(v)), read.ReturnAt)
 			r.Headline("a value appears that was never written")
 			return
 		} else if w.Status == history.Fail {
-			r.Find(all.rules.unexpected.ID, "its write failed", outcome.Bug, []uint64{w.Call, read.Call},
+			r.Find(all.rules.unexpected.ID, writeFailed, outcome.Bug, []uint64{w.Call, read.Call},
 				"%s read %q at %s, though its write had failed for certain", r.HostName(read.Client), v, read.ReturnAt)
 			r.Headline("a failed write takes effect")
 			return
@@ -130,8 +136,11 @@ func (all writes) checkKept(r *checkers.Result, final *history.Op, found []strin
 	if excused > 0 {
 		when += fmt.Sprintf("; dequeues of unknown outcome can account for %d", excused)
 	}
-	r.Find(all.rules.lost.ID, "missing after the faults", outcome.Bug, []uint64{first.Call, last.Call, final.Call},
-		"lost %d of %d acknowledged values: %s, acknowledged %s", len(lost), total, quoteSome(lost), when)
+	format := "lost %d of %d acknowledged values: %s, acknowledged %s"
+	if first.Name == opname.Submit {
+		format = "no worker did %d of %d accepted jobs: %s, accepted %s"
+	}
+	r.Find(all.rules.lost.ID, "missing after the faults", outcome.Bug, []uint64{first.Call, last.Call, final.Call}, format, len(lost), total, quoteSome(lost), when)
 	r.Headline(lossHeadline(first.Name, len(lost)-excused, excused > 0))
 }
 

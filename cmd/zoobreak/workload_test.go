@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
@@ -87,6 +88,7 @@ workload: {kind: jobs, clients: 1, interval: 500ms, commands: {submit: redis-cli
 	}
 	r := runFile(system(""), "--seed", "1")
 	assert.Zero(t, r.code, r.out+r.err)
+	assert.Contains(t, r.out, "every accepted job is done")
 	r = runFile(system("[ $job = 1003 ] ||"), "--seed", "1")
 	assert.Contains(t, r.out, "1 accepted job is never done, rule QUEUE-lost")
 

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/reports"
 )
 
 // topic is a word or two for what some checkers look for in a user's programs.
@@ -29,7 +30,7 @@ var topics = []topic{
 	{"queues", []string{declared.ItemChecker}, ""},
 	{"stale knowledge", []string{"declarations"}, ""},
 	{"linearizability", []string{"linear-register"}, ""},
-	{"lost writes", []string{opname.Checker, opname.ReadsLast}, ""},
+	{reports.LostWrites, []string{opname.Checker, opname.ReadsLast}, ""},
 	{"isolation", []string{opname.Isolation}, ""},
 	{"agreement of replicas", []string{"states", opname.ReplicasAgree}, ""},
 	{"recovery", []string{"service-recovers"}, ""},
@@ -57,7 +58,7 @@ func (r *Result) checked() []string {
 		occurred, counted := s.Threats[t.premise]
 		violated := slices.ContainsFunc(t.checkers, func(name string) bool { return slices.Contains(unproven, name) })
 		if len(s.proven(t.checkers)) > 0 && !violated && (!counted || occurred > 0) {
-			names = append(names, t.name)
+			names = append(names, s.Scope.Worded(t.name))
 		}
 	}
 	return listLine("Checked", names)

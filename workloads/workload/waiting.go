@@ -116,9 +116,13 @@ func (r Run) Warnings() []history.Warning {
 	if r.late.values == 0 {
 		return nil
 	}
-	what := fmt.Sprintf("%d acknowledged values came late, the last of them", r.late.values)
+	one, several := "1 acknowledged value came late,", "%d acknowledged values came late, the last of them"
+	if r.Kind == Jobs {
+		one, several = "1 accepted job was done late,", "%d accepted jobs were done late, the last of them"
+	}
+	what := fmt.Sprintf(several, r.late.values)
 	if r.late.values == 1 {
-		what = "1 acknowledged value came late,"
+		what = one
 	}
 	gap := r.late.gap.Truncate(time.Second) + time.Second
 	return []history.Warning{{

@@ -36,17 +36,21 @@ func (d *Deployment) EraseData(inGo func() error) {
 	if errors.Is(err, errNothingToLose) {
 		return
 	}
+	lost := "a lost write"
+	if d.claims.run.Kind == workload.Jobs {
+		lost = "a lost job"
+	}
 	if failure := d.finalReadFailure(errors.Join(d.failure, err)); failure != "" {
 		d.world.Warn(history.Warning{
 			Kind: warnings.LossUnproven.Kind, Subject: warnings.LossUnproven.Subject,
-			Message: "it was not established that this test can show a lost write: with emptied disks the system did not come back: " + failure,
-			Remedy:  "make init and setup work on empty disks, or check the test with a configuration that is known to lose writes",
+			Message: "it was not established that this test can show " + lost + ": with emptied disks the system did not come back: " + failure,
+			Remedy:  "make init and setup work on empty disks, or check the test with a configuration that is known to lose data",
 		})
 	} else if losses := d.claims.run.Losses(d.log.Ops); len(losses.Missing) == 0 && len(losses.Acknowledged) > 1 {
 		why, remedy := d.whyDataSurvives()
 		d.world.Warn(history.Warning{
 			Kind: history.CannotShowLoss, Remedy: remedy,
-			Message: "this test cannot show a lost write: its data outlives emptying the disks of all servers that faults hit; " + why,
+			Message: "this test cannot show " + lost + ": its data outlives emptying the disks of all servers that faults hit; " + why,
 		})
 	}
 }
