@@ -10,6 +10,11 @@ import (
 // loginHints has a part of everything that LoginsInSource matches. It spares most lines the regular expressions, which are slow.
 var loginHints = []string{"pass", "pw", "secret", "token", "credential", "cookie", "auth", "login", "key", "identified", "basic", "bearer", "user_", "digest", "@"}
 
+func mayHaveLogin(line string) bool {
+	lower := strings.ToLower(line)
+	return slices.ContainsFunc(loginHints, func(hint string) bool { return strings.Contains(lower, hint) })
+}
+
 // loginsByFile has the results of LoginsInFile, which every run of a hunt asks for.
 var loginsByFile sync.Map
 
@@ -21,12 +26,11 @@ func LoginsInFile(name string) (all []string) {
 	}
 	text, _ := os.ReadFile(name) // a file that cannot be read has none
 	for line := range strings.Lines(string(text)) {
-		lower := strings.ToLower(line)
-		if !slices.ContainsFunc(loginHints, func(hint string) bool { return strings.Contains(lower, hint) }) {
+		if !mayHaveLogin(line) {
 			continue
 		}
 		for _, login := range LoginsInSource(line) {
-			if !strings.HasPrefix(login, "/") && (!plainWord.MatchString(login) || strings.Contains(lower, "pass")) {
+			if !strings.HasPrefix(login, "/") && (!plainWord.MatchString(login) || strings.Contains(strings.ToLower(line), "pass")) {
 				all = append(all, login)
 			}
 		}

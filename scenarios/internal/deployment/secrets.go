@@ -50,7 +50,7 @@ func (d *Deployment) LearnVariables(entries []string) {
 	d.secrets.set, d.secrets.live = d.secrets.set.WithValues(values), d.secrets.live.WithValues(values)
 }
 
-// learnFromInput adds the passwords in the source of a file that a program has opened. Every run must know them, because the
+// learnFromInput adds the secrets in the source or the settings of a file that a program has opened. Every run must know them, because the
 // signature of a finding is printed and stored before any source is quoted.
 func (d *Deployment) learnFromInput(in recorded.Input) {
 	var sources []string
@@ -59,6 +59,8 @@ func (d *Deployment) learnFromInput(in recorded.Input) {
 		sources = processes.StartProject().SourcesNamedAfter(strings.TrimSuffix(path.Base(in.Path), extension))
 	case slices.Contains(scriptExtensions, extension) && !installedCode.MatchString(in.Path):
 		sources = []string{in.Path}
+	case !installedCode.MatchString(in.Path):
+		d.secrets.add(secret.InSettingsFile("/"+in.Name, in.Path))
 	}
 	for _, file := range sources {
 		d.secrets.add(secret.LoginsInFile(file))
