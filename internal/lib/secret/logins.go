@@ -34,12 +34,13 @@ var (
 		`(?i)(?:^|\s)--?[\w.-]*?`+passwordWord+`[ \t]+`+word,
 		`(?im)^[ \t]*(?:requirepass|masterauth|password)[ \t]+`+word+`[ \t]*$`,
 		`(?:redis|valkey)-\w+ (?:[^\n;|&]* )?(?:-a|(?i:auth)) `+word,
+		`(?:sshpass|mongo\w*|rabbitmqadmin|docker login) (?:[^\n;|&]*? )??-p `+word,
 		`(?:mysql|mariadb)\w* (?:[^\n;|&]* )?-p`+word,
 	)
 	// credentials match "user:password".
 	credentials = patterns(
 		`(?i)digest["'][^"'\n]{1,24}["']([^"'\s:]+:[^"'\n]+)["']`,
-		`(?i)(?:addauth digest|curl [^\n;|&]*?(?:-u|--user)) ["']?([^"'\s:]+:[^"'\s]+)`,
+		`(?i)(?:addauth digest|(?:curl|etcdctl) [^\n;|&]*?(?:-u|--user))[ =]["']?([^"'\s:]+:[^"'\s]+)`,
 	)
 	userInfo = regexp.MustCompile(`(?:://|^)([^\s:/@"']*:[^\s/"']+)@`)
 )
@@ -117,6 +118,8 @@ var wireLogins = []struct {
 	{"digest\x00\x00", zooKeeperLogin},
 	{"$4\r\nAUTH\r\n", redisLogin},
 	{"$4\r\nauth\r\n", redisLogin},
+	{"\x05PLAIN\x00\x00\x00", plainLogin},
+	{"\x08PASSWORDS\x00\x00\x00", shortText}, // AMQPLAIN
 	{"uthorization: ", func(rest []byte) []string { return credentialIn(string(firstLine(rest))) }},
 	{"assword", func(rest []byte) []string { return loginsInText("password" + string(firstLine(rest))) }},
 }
@@ -163,6 +166,24 @@ var redisArguments = regexp.MustCompile(`^(?:\$\d+\r\n([^\r]*)\r\n){1,2}`)
 func redisLogin(rest []byte) []string {
 	if m := redisArguments.FindSubmatch(rest); m != nil {
 		return []string{string(m[1])}
+	}
+	return nil
+}
+
+// shortText reads a text after a byte that has its length.
+func shortText(rest []byte) []string {
+	if len(rest) == 0 || len(rest) <= int(rest[0]) {
+		return nil
+	}
+	return []string{string(rest[1 : 1+int(rest[0])])}
+}
+
+// plainLogin reads AMQP's response for SASL PLAIN, in which zero bytes separate an identity, a user and the password.
+func plainLogin(rest []byte) []string {
+	for _, response := range shortText(rest) {
+		if parts := strings.Split(response, "\x00"); len(parts) == 3 {
+			return parts[2:]
+		}
 	}
 	return nil
 }

@@ -34,7 +34,8 @@ func TestPasswordsThatAreWritten(t *testing.T) {
 		"postgres://app:tulip-42@db/x", "app:tulip-42@tcp(db)/x", "PGPASSWORD=tulip-42 psql", "java -Ddb.password=tulip-42 App", "db --password tulip-42",
 		"redis-server --requirepass tulip-42", "port 1\nrequirepass tulip-42\n", "redis-cli -h db -a tulip-42 get k", "mysql -u root -ptulip-42",
 		"curl -f -u app:tulip-42 db", "create user a identified by 'tulip-42'", `user_app="tulip-42";`, "Authorization: Bearer tulip-42",
-		`{"password": "tulip-42"}`, "zkCli.sh addauth digest app:tulip-42",
+		`{"password": "tulip-42"}`, "zkCli.sh addauth digest app:tulip-42", "etcdctl --user=app:tulip-42 get k",
+		"sshpass -p tulip-42 ssh -p 222222 db", "mongosh -u app -p tulip-42",
 	} {
 		mask := NewSet([]Value{{Text: text, Source: Written}}, nil).Mask()
 		assert.Equal(t, strings.ReplaceAll(text, "tulip-42", "********"), mask.Text(text))
@@ -59,6 +60,7 @@ func TestLoginsInTraffic(t *testing.T) {
 		"\x00\x00\x00\x06digest\x00\x00\x00\x0capp:tulip-42\x00",
 		"*2\r\n$4\r\nAUTH\r\n$8\r\ntulip-42\r\n*1\r\n$4\r\nPING\r\n", "*3\r\n$4\r\nauth\r\n$3\r\napp\r\n$8\r\ntulip-42\r\n",
 		"GET / HTTP/1.1\r\nAuthorization: Basic YXBwOnR1bGlwLTQy\r\n", "POST / HTTP/1.1\r\n\r\nuser=app&password=tulip-42",
+		"\x05PLAIN\x00\x00\x00\x0d\x00app\x00tulip-42\x05en_US", "\x05LOGINS\x00\x00\x00\x03app\x08PASSWORDS\x00\x00\x00\x08tulip-42\x05en_US",
 		"\x00\x00\x00\x12\x00\x03\x00\x00user\x00app\x00\x00p\x00\x00\x00\x0dtulip-42\x00",
 	} {
 		assert.Equal(t, "app ********", NewSet(nil, nil).After([][]byte{[]byte(stream)}).Mask().Text("app tulip-42"), stream)
