@@ -18,20 +18,10 @@ const kept = hunt.KeptDir
 // inPackage returns the way to a path that is relative to the package, also after t.Chdir. A path that exists in the current
 // directory stays as it is, because earlier releases saved plans there.
 func inPackage(path string) string {
-	if _, err := os.Stat(path); err == nil || filepath.IsAbs(path) || !isNearPackage(changedDir()) {
+	if _, err := os.Stat(path); err == nil || filepath.IsAbs(path) || changedDir() == "" {
 		return path
 	}
 	return filepath.Join(packageDir, path)
-}
-
-// isNearPackage reports whether a directory is below or above the package's. A test that moves elsewhere, as to t.TempDir,
-// may do so to keep its plans and reports out of the package.
-func isNearPackage(dir string) bool {
-	contains := func(outer, inner string) bool {
-		below, err := filepath.Rel(outer, inner)
-		return err == nil && filepath.IsLocal(below)
-	}
-	return dir != "" && (contains(packageDir, dir) || contains(dir, packageDir))
 }
 
 // givenPlan returns the file or the line of -zoobreak.plan.
@@ -83,12 +73,12 @@ func savedPlans(test string) []string {
 	})
 }
 
-// gone reports whether the package is known not to have the function of a test. Its source tells, because this binary lacks
+// gone reports whether the package is known not to have the function of a test. The source beside its plans tells, because this binary lacks
 // the tests that have other build tags; where it runs without its source, nothing is known.
 func gone(test string) bool {
 	function, _, _ := strings.Cut(test, "/")
 	declared := regexp.MustCompile(`(?m)^[ \t]*func\s+` + regexp.QuoteMeta(function) + `\s*\(`)
-	sources, _ := filepath.Glob(inPackage("*_test.go"))
+	sources, _ := filepath.Glob(filepath.Join(strings.TrimSuffix(inPackage(kept), kept), "*_test.go"))
 	return len(sources) > 0 && !slices.ContainsFunc(sources, func(file string) bool {
 		source, err := os.ReadFile(file)
 		return err != nil || declared.Match(source)

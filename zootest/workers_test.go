@@ -46,6 +46,10 @@ func init() {
 			dir, _ := os.Getwd()
 			huntAfter(t, func() { t.Error("it runs in", filepath.Base(dir)) })
 		}},
+		{Name: "LeavesPackage", F: func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			huntAfter(t, func() { t.Error("it fails") })
+		}},
 		{Name: "OnlyAsserts", F: func(t *testing.T) { HuntCluster(t, dialing("db1:80")) }},
 		{Name: "ReachesNobody", F: func(t *testing.T) { HuntCluster(t, dialing("db1:81")) }},
 	}...)
@@ -126,6 +130,13 @@ func TestAfterChdirPlansStayInThePackage(t *testing.T) {
 	require.Contains(t, output, "it runs in fixtures")
 	require.Len(t, files(t, filepath.Join(dir, kept, "*.json")), 1)
 	require.Empty(t, files(t, filepath.Join(dir, "fixtures", "*")))
+}
+
+func TestPlansAndReportsOutliveATemporaryDirectory(t *testing.T) {
+	dir := t.TempDir()
+	_, output := victim(t, dir, "^LeavesPackage$", "-zoobreak.shrink=0")
+	require.Len(t, files(t, filepath.Join(dir, kept, "*.json")), 1, output)
+	require.Len(t, files(t, filepath.Join(dir, "zoobreak-out", "*", "report.txt")), 1)
 }
 
 func TestFlagsReachWorkersAsTyped(t *testing.T) {

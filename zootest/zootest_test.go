@@ -256,8 +256,8 @@ func TestPatternsMeanOneTest(t *testing.T) {
 // Plans that are kept belong to the test that they name, not to others of a similar name.
 func TestSavedPlansAreOfOneTest(t *testing.T) {
 	t.Chdir(t.TempDir())
-	require.Empty(t, savedPlans("TestLock"))
 	require.NoError(t, os.MkdirAll(kept, 0o777))
+	require.Empty(t, savedPlans("TestLock"))
 	keep := func(file, test string) {
 		p := scenario(test, World{}.orDefault(), alone).Draw(1)
 		require.NoError(t, os.WriteFile(filepath.Join(kept, file), p.JSON(), 0o666))

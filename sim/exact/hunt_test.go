@@ -63,9 +63,7 @@ func TestHuntsWithKillsAndClocks(t *testing.T) {
 			zootest.Hunt(t, c.spares, c.program, zootest.Judge(growing.Checker()), zootest.Seeds(10))
 		})
 		t.Run(name+" breaks", func(t *testing.T) {
-			if os.Getenv(worker.Env) == "" { // a worker ends within the hunt, and would leave its directory behind
-				t.Chdir(t.TempDir())
-			}
+			inScratchDir(t)
 			zootest.Hunt(t, c.breaks, c.program, zootest.Judge(growing.Checker()), zootest.Expect("ID-grows: seen by a program"))
 			saved, _ := filepath.Glob("testdata/zoobreak/*.json")
 			require.Len(t, saved, 1)
@@ -74,6 +72,15 @@ func TestHuntsWithKillsAndClocks(t *testing.T) {
 			require.Len(t, r.Plan.Faults, 1)
 			require.Contains(t, c.by, r.Plan.Faults[0].Kind)
 		})
+	}
+}
+
+// inScratchDir keeps plans and reports out of the package. A worker ends within the hunt, and would leave its directory behind.
+func inScratchDir(t *testing.T) {
+	if os.Getenv(worker.Env) == "" {
+		t.Chdir(t.TempDir())
+		require.NoError(t, os.MkdirAll("testdata/zoobreak", 0o777))
+		require.NoError(t, os.Mkdir("zoobreak-out", 0o777))
 	}
 }
 
@@ -90,9 +97,7 @@ var issued int
 // The bug needs a rare seed and a new process. Reused workers would hide it.
 func TestAHuntFindsWhatPackageStateHides(t *testing.T) {
 	needAllSeeds(t)
-	if os.Getenv(worker.Env) == "" {
-		t.Chdir(t.TempDir())
-	}
+	inScratchDir(t)
 	zootest.Hunt(t, zootest.World{Servers: 1, Clients: 1, Duration: time.Second}, func(p *zootest.Process) {
 		issued++
 		p.Printf("run %d", issued)
@@ -112,9 +117,7 @@ func TestAHuntFindsWhatPackageStateHides(t *testing.T) {
 // state shows only in later seeds. So the failure is found only if the hunt starts again.
 func TestAHuntRepeatsSeedsThatPassedUnaudited(t *testing.T) {
 	needAllSeeds(t)
-	if os.Getenv(worker.Env) == "" {
-		t.Chdir(t.TempDir())
-	}
+	inScratchDir(t)
 	hidden, last := uint64(runtime.NumCPU()+18), uint64(runtime.NumCPU()+80)
 	seedOf := map[clock.Span]uint64{}
 	s := scenarios.Guests(t.Name(), 1, 1, time.Second, time.Second, func(p *zootest.Process, ops []workloads.Op) {
