@@ -72,6 +72,13 @@ def test_only_what_the_user_has_set_is_passed_on(project, flags_of):
     assert flags_of("packages=['a', 'b'], servers='db.yaml'") - usual == {"--set=packages=a", "--set=packages=b", "--servers=db.yaml"}
 
 
+def test_acceptances_and_variables_of_several_markers_add_up(flags_of):
+    outer = "accept='HERD', env={'A': '1', 'B': '1'}, seeds=3"
+    inner = "accept={'ME-belief': 'it is fenced'}, env={'B': '2'}, seeds=4"
+    flags = flags_of(f"{inner})\n@pytest.mark.zoobreak({outer}") - flags_of("")
+    assert flags == {"--set=accept=HERD", "--set=accept=ME-belief", "--env=A=1", "--env=B=2", "--set=seeds=4"}
+
+
 @pytest.mark.parametrize("source, says", [
     ("@pytest.mark.zoobreak(seed=1)\ndef test_it(): pass", "has no argument 'seed'; did you mean seeds?"),
     ("@pytest.mark.zoobreak(finish=True)\ndef test_it(zoobreak_client): pass", "cannot have finish=True"),

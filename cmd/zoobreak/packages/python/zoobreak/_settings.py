@@ -26,10 +26,11 @@ def of_marker(keywords: Mapping[str, object]) -> dict[str, object]:
 
 def as_flags(settings: Mapping[str, object]) -> list[str]:
     """A value of None is not set. Of a mapping, such as patterns with their reasons, only the keys count."""
-    return [f"--set={name}={text}" for name, value in settings.items() for text in _texts(value)]
+    return [f"--set={name}={text}" for name, value in settings.items() for text in texts(value)]
 
 
-def _texts(value: object) -> list[str]:
+def texts(value: object) -> list[str]:
+    """Returns the values that one keyword gives its setting."""
     if value is None:
         return []
     if isinstance(value, datetime.timedelta):

@@ -220,7 +220,7 @@ def needs_no_ensemble(item: pytest.Item) -> bool:
 
 
 def options_of(item: pytest.Item) -> Options:
-    """Merges the markers of the module, the class and the test. The closest one wins."""
+    """Merges the markers of the module, the class and the test. The closest one wins, but acceptances and variables add up."""
     options = Options()
     for node in item.listchain():
         for marker in node.own_markers:
@@ -230,6 +230,8 @@ def options_of(item: pytest.Item) -> Options:
                 raise SetupError(f"the marker zoobreak has no argument {wrong!r}; {keywords_near(wrong)}")
             own = {name: value for name, value in marker.kwargs.items() if name in OWN_KEYWORDS}
             settings = _settings.of_marker({name: value for name, value in marker.kwargs.items() if name not in own})
+            own["env"] = {**dict(options.env), **dict(own.get("env", {}))}
+            settings["accept"] = [*_settings.texts(options.settings.get("accept")), *_settings.texts(settings.get("accept"))]
             options = dataclasses.replace(options, **own, settings={**options.settings, **settings})
     return options
 
