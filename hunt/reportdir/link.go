@@ -16,7 +16,7 @@ import (
 var ofRun = []string{hunt.HistoryFile, hunt.TraceFile, pcapng.File, reports.OutputDir, Measures + ".svg", Measures + ".png"}
 
 // LinkRun gives the directory of a finding the files of another finding of its run. They are hard links, so either directory
-// stays complete when it is copied alone or the other is deleted.
+// stays complete when it is copied alone or the other is deleted. They become read-only, because an edit would change both.
 func LinkRun(from, to string) error {
 	return fs.WalkDir(os.DirFS(from), ".", func(name string, e fs.DirEntry, err error) error {
 		top, _, _ := strings.Cut(name, "/")
@@ -27,7 +27,7 @@ func LinkRun(from, to string) error {
 		case e.IsDir():
 			return os.Mkdir(target, 0o777)
 		case e.Type().IsRegular():
-			return os.Link(source, target)
+			return linkReadOnly(source, target)
 		}
 		alias, err := os.Readlink(source) // of a file beside it
 		if err != nil {
@@ -35,4 +35,15 @@ func LinkRun(from, to string) error {
 		}
 		return os.Symlink(alias, target)
 	})
+}
+
+func linkReadOnly(source, target string) error {
+	info, err := os.Stat(source)
+	if err == nil {
+		err = os.Link(source, target)
+	}
+	if err != nil {
+		return err
+	}
+	return os.Chmod(target, info.Mode()&^0o222)
 }

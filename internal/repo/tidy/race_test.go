@@ -34,6 +34,7 @@ var unraced = map[string]string{
 	"internal/lib/memlimit":                         "it starts no goroutine",
 	"internal/lib/ownfiles":                         "it starts no goroutine",
 	"internal/lib/secret":                           "it starts no goroutine",
+	"hunt/reportdir":                                "it starts no goroutine",
 	"hunt/regression":                               "it starts no goroutine",
 	"sim/host/readset":                              "it starts no goroutine",
 	"sim/callsites/goroutines":                      "it starts no goroutine",
