@@ -9,8 +9,8 @@ import (
 
 // A runtime reads the same thousands of installed files at each start, and a restored run reads those of its start-up again.
 // So this process caches them. Each run looks up a directory before its entries, which drops the cached ones if the directory
-// has changed, as it does when a package is installed. A file that is overwritten in place goes unnoticed, so the user's own
-// files and /etc are never cached.
+// has changed, as it does when a package is installed. The content of a file is dropped if its own version has changed.
+// The user's own files and /etc are never cached.
 
 const (
 	maxCached     = 64 << 20 // bytes in all
@@ -80,14 +80,16 @@ func (c *cache) lstat(file string, st *syscall.Stat_t) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	dir, f, known := c.find(file)
-	switch {
-	case f != nil:
-		*st = f.stat
-		return nil
-	case known:
+	if known && f == nil {
 		return syscall.ENOENT
 	}
 	err := syscall.Lstat(file, st)
+	if f != nil && err == nil && versionOf(st) == versionOf(&f.stat) && st.Size == f.stat.Size {
+		return nil
+	}
+	if f != nil {
+		delete(dir.files, file)
+	}
 	switch {
 	case dir == nil:
 	case err == syscall.ENOENT && c.reserve(entryCost):

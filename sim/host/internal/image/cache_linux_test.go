@@ -42,18 +42,19 @@ func TestOnlyOldInstalledFilesAreCached(t *testing.T) {
 		what, dir string
 		minAge    int64
 		room      int
-		want      string
+		isCached  bool
 	}{
-		{"installed", "site-packages", 0, maxCached, "old"},
-		{"of Python", "lib/python3.11", 0, maxCached, "old"},
-		{"the user's own", "src", 0, maxCached, "newer"},
-		{"changed a moment ago", "site-packages", minAge, maxCached, "newer"},
-		{"no room", "site-packages", 0, entryCost, "newer"},
+		{"installed", "site-packages", 0, maxCached, true},
+		{"of Python", "lib/python3.11", 0, maxCached, true},
+		{"the user's own", "src", 0, maxCached, false},
+		{"changed a moment ago", "site-packages", minAge, maxCached, false},
+		{"no room", "site-packages", 0, entryCost, false},
 	} {
 		dir := newDir(t, c.dir, c.minAge, c.room)
 		require.Equal(t, "old", filesOf(t, dir)["a"], c.what)
+		require.Equal(t, c.isCached, installed.content(dir+"/a") != nil, c.what)
 		require.NoError(t, os.WriteFile(dir+"/a", []byte("newer"), 0o644))
-		require.Equal(t, c.want, filesOf(t, dir)["a"], c.what)
+		require.Equal(t, "newer", filesOf(t, dir)["a"], c.what)
 	}
 }
 
