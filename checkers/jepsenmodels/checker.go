@@ -20,6 +20,7 @@ type checker struct {
 	initial      *jepsen.Value // nil: the model's default, unless unknownStart
 	unknownStart bool          // --initial any
 	violations   int           // including those with a signature that is already reported
+	unread       int           // keys whose counter was never read
 	notes        []string
 	noted        []string // the formats of the notes
 }
@@ -77,6 +78,9 @@ func (c *checker) checkKeys(p part) error {
 	}
 	if failed > 0 && len(keys) > 1 {
 		c.note("%d of %d keys fail", failed, len(keys))
+	}
+	if c.unread > 0 && c.unread == len(keys) {
+		c.undecided("no counter was read, so nothing could contradict the adds")
 	}
 	c.Settle()
 	return nil

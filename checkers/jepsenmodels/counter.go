@@ -54,6 +54,7 @@ func checkCounter(c *checker, ops []*jepsen.Op) error {
 		reads = final
 	}
 	if len(reads) == 0 {
+		c.unread++
 		c.note("a counter was never read, so nothing could contradict its adds")
 	}
 	for _, read := range reads {

@@ -130,7 +130,7 @@ var cases = []struct {
 	{"add 1; fail add 1; read nil => 2", "", "", fail, "COUNTER-bounds: too high"},
 	{"add 5; add -2; & read nil => 13", "", "10", pass, ""},
 	{"add 1; read nil => 0; read nil => 1 :final? true", "", "", pass, ":final?"},
-	{"add 1; add 1", "", "", pass, "never read"},
+	{"add 1; add 1", "", "", unknown, "no counter was read"},
 	{"add 1; add 2", "", "", unknown, "choose with --model"},
 
 	{"add 1; info add 2; info add 3; read nil => #{2 1}", "", "", pass, "guessed the model set"},

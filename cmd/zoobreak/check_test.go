@@ -172,7 +172,7 @@ func TestCheckNeverJudgesAPartOfAHistory(t *testing.T) {
 		{"latest/history.txt", pairs, "--keys --initial 7", 0, "PASS"},
 		{"history.txt", pairs, "--keys=false --initial 7", 1, "FAIL"},
 		{"history.json", adds, "", 2, "choose with --model"},
-		{"history.json", adds, "--model counter", 0, "never read"},
+		{"history.json", adds, "--model counter", 2, "no counter was read"},
 		{"history.json", adds, "--model linear-register", 2, ":add (line 1"},
 		{"history.json", adds, "--model belief", 2, ":add (line 1)"},
 	} {
