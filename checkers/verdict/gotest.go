@@ -8,6 +8,8 @@ type GoTest struct {
 	Checkers []string // that the test has added
 	// Expect, if set, is the only question of the hunt: it passes if a finding matches, unless a property has thrown.
 	Expect Pattern
+	// OutOfTime says that the test's timeout has ended the seeds. That may cost most of them, but must leave more than a few.
+	OutOfTime bool
 }
 
 // fewRuns is the number of runs below which a checker may have examined nothing by chance.
@@ -22,6 +24,9 @@ func (t GoTest) Decide(results []Result) Verdict {
 	excused := slices.Clone(results)
 	for i := range excused {
 		excused[i].Missing, excused[i].Hollow = 0, nil
+	}
+	if t.OutOfTime && whole.Runs < fewRuns && whole.Missing > uint64(whole.Runs) {
+		excused[len(excused)-1].Missing = whole.Missing
 	}
 	for _, gap := range t.Gaps(results) {
 		excused = append(excused, Result{Hollow: []string{gap.String()}})

@@ -16,6 +16,9 @@ func TestTheVerdictOfAGoTest(t *testing.T) {
 		want   verdict.Status
 	}{
 		"seeds are left":           {func(r *result) { r.Missing = 5 }, verdict.Pass},
+		"many seeds are left":      {func(r *result) { r.Missing = 5000 }, verdict.Pass},
+		"half of a few are left":   {func(r *result) { r.Runs, r.Missing = 5, 5 }, verdict.Pass},
+		"only a few of many ran":   {func(r *result) { r.Runs, r.Missing = 3, 97 }, verdict.Undecided},
 		"a tenth are undecided":    {func(r *result) { r.Undecided = 2 }, verdict.Pass},
 		"more are undecided":       {func(r *result) { r.Undecided = 3 }, verdict.Undecided},
 		"an unfired fault":         {func(r *result) { r.Faults.All = map[string]outcome.Totals{"reset": {Armed: 20}} }, verdict.Pass},
@@ -30,7 +33,7 @@ func TestTheVerdictOfAGoTest(t *testing.T) {
 	} {
 		r := result{Runs: 20, Tested: verdict.Tested{Conclusive: 3, Examined: map[string]int{"own": 1}}}
 		c.change(&r)
-		require.Equal(t, c.want, verdict.GoTest{Checkers: []string{"own"}}.Decide([]result{r}).Status, name)
+		require.Equal(t, c.want, verdict.GoTest{Checkers: []string{"own"}, OutOfTime: true}.Decide([]result{r}).Status, name)
 	}
 }
 

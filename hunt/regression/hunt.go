@@ -35,7 +35,9 @@ type Finding struct {
 	isNew bool // this hunt has made the file
 }
 
-func (t *Test) policy() verdict.GoTest { return verdict.GoTest{Checkers: t.Checkers, Expect: t.Expect} }
+func (t *Test) policy() verdict.GoTest {
+	return verdict.GoTest{Checkers: t.Checkers, Expect: t.Expect, OutOfTime: t.CutShort != ""}
+}
 
 func (r *Result) runSeeds(ctx context.Context) error {
 	c, err := r.Config()

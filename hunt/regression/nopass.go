@@ -123,6 +123,8 @@ func (r *Result) whyNoPass() string {
 		return "the hunt tests nothing: " + s.untested.problem
 	case v.Has(verdict.Vacuous) && len(gaps) > 0:
 		return s.describeGaps(gaps, r.Advice)
+	case v.Has(verdict.Incomplete) && noTime != "":
+		return "too few seeds ran for a verdict: " + noTime
 	}
 	return v.Explain(false)
 }
