@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
+	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
@@ -67,6 +68,18 @@ func enterHuntDir() error {
 		return os.Chdir(dir)
 	}
 	return nil
+}
+
+// shareAcceptances puts those of the options where a worker finds them, for zoobreak hunt.
+func (h *goTest) shareAcceptances() {
+	patterns := slices.Clone(h.settings.Accept)
+	for _, a := range h.accepted {
+		patterns = append(patterns, a.Rule)
+	}
+	for i, pattern := range patterns {
+		patterns[i] = scenarios.MaskSignature(h.scenario, pattern)
+	}
+	h.scenario.Settings.Accept = patterns
 }
 
 // forwarded returns the arguments that a program under test may depend on.

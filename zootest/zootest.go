@@ -162,6 +162,7 @@ func (b blueprint) hunt(t *testing.T) {
 	h := b.prepare(t, nil)
 	if os.Getenv(worker.Env) != "" {
 		h.watchRecords()
+		h.shareAcceptances()
 		serve(t, h.scenario)
 	}
 	onlyOnce(t)

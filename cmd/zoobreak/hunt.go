@@ -257,6 +257,9 @@ func (h *plainHunt) start(t *regression.Test, cfg *hunt.Config) (err error) {
 	if err := f.prepare(c, cfg, h.test, first); err != nil {
 		return err
 	}
+	if h.test != nil {
+		acceptAsTest(t, cfg)
+	}
 	ctx, stop := untilInterrupt(cfg.Pool)
 	h.ctx, h.stop = ctx, func() { stop(); cfg.Pool.Close() }
 	if err := checkOut(f.out); err != nil { // a hunt that passes needs no files

@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
@@ -81,6 +82,16 @@ func testPool(n int, t *usertest.Test) (*worker.Pool, error) {
 		c.Dir = t.Dir
 		return c
 	}), nil
+}
+
+// acceptAsTest adds the acceptances that a Go test has in its source.
+func acceptAsTest(t *regression.Test, cfg *hunt.Config) {
+	for _, pattern := range cfg.Pool.Acceptances(cfg.Scenarios[0].Name) {
+		if !slices.Contains(t.Patterns(), pattern) {
+			t.Accepted = append(t.Accepted, regression.Acceptance{Rule: pattern})
+		}
+	}
+	cfg.Accept = t.Patterns()
 }
 
 // testWorker builds the test, and returns the command line that runs it as a worker.

@@ -136,6 +136,7 @@ func TestPlansOfSomebodysTest(t *testing.T) {
 	require.Contains(t, r.out, "TestShop: 10 replays of the plan")
 
 	t.Run("hunt", func(t *testing.T) { huntedInShards(t, dir, plans[0]) })
+	t.Run("accept", func(t *testing.T) { acceptedInShards(t, dir, plans[0]) })
 	t.Run("export", func(t *testing.T) { exported(t, dir, plans[0]) })
 	t.Run("shrink", func(t *testing.T) { shrunkToATest(t, dir, plans[0]) })
 	t.Run("states", func(t *testing.T) { states(t, dir, plans[0]) })
@@ -160,6 +161,15 @@ func huntedInShards(t *testing.T, dir, plan string) {
 	require.Contains(t, zoobreakIn(t, dir, "inspect", plan).out, "TestShop: Lost update under a lock (update lost")
 	require.Contains(t, zoobreakIn(t, filepath.Join(dir, "testdata"), "replay", found[0]).out, "reproduced:\nLost update under a lock, rule ME-effect", "a finding knows its package")
 	require.Equal(t, 64, zoobreakIn(t, dir, "hunt", plan, "--strategy", "guided").code)
+}
+
+func acceptedInShards(t *testing.T, dir, plan string) {
+	source, result := filepath.Join(dir, "shop_test.go"), filepath.Join(t.TempDir(), "1.json")
+	defer write(t, source, shopTest)
+	write(t, source, strings.Replace(shopTest, "\t})\n", `	}, zootest.Accept("ME-effect", "a demo"), zootest.Accept("ME-belief", "a demo"))`+"\n", 1))
+	r := zoobreakIn(t, dir, "hunt", plan, "--seeds", "1..4", "--shard", "1/1", "--result", result, "--out", t.TempDir())
+	require.Zero(t, r.code, r.out+r.err)
+	require.Zero(t, zoobreakIn(t, dir, "merge", result, "--out", t.TempDir()).code)
 }
 
 // What is shrunk is analysed, and written as a test that fails by itself.

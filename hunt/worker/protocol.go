@@ -17,6 +17,8 @@ type request struct {
 	Protocol int `json:"protocol"`
 	trial.Order
 	CPULimit time.Duration `json:"cpu_limit_ns,omitempty"` // that of the Pool
+	// Acceptances asks for the patterns that the scenario accepts, in place of a run.
+	Acceptances bool `json:"acceptances,omitempty"`
 }
 
 // answer is a line from a worker: the result of the run, and then, after its guests are
@@ -36,6 +38,8 @@ type answer struct {
 	Disposable bool `json:"disposable,omitempty"`
 	// Inputs are the real files that no earlier run of the worker has read.
 	Inputs []string `json:"inputs,omitempty"`
+	// Acceptances answers the request for them.
+	Acceptances []string `json:"acceptances,omitempty"`
 }
 
 // mismatch says which side to upgrade. It returns "" if both have the same protocol.

@@ -131,6 +131,10 @@ func serveOne(q request, answers *json.Encoder, find func(string) (*scenarios.Sc
 	if err == nil && q.CPULimit > 0 && !s.HasGuests() { // guests have a watchdog of their own
 		defer limitRun(q.CPULimit)()
 	}
+	if err == nil && q.Acceptances {
+		answers.Encode(answer{Acceptances: s.Settings.Accept})
+		return true
+	}
 	if err == nil && q.Try != nil {
 		answers.Encode(drawn(s, q.Source))
 		return true

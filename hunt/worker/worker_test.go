@@ -38,6 +38,10 @@ func findFake(name string) (*scenarios.Scenario, error) {
 	switch name {
 	case "servers":
 		return scenarios.Servers(), nil
+	case "tolerant":
+		s := scenarios.Servers()
+		s.Settings.Accept = []string{"HERD", "ME-belief: overlap"}
+		return s, nil
 	case "server with a disk":
 		return serverWithDisk(name), nil
 	case "spin":
@@ -366,4 +370,11 @@ func TestFirstPanic(t *testing.T) {
 	} {
 		require.Equal(t, c.line, firstPanic(c.stderr))
 	}
+}
+
+func TestAWorkerSaysWhatItsScenarioAccepts(t *testing.T) {
+	p := NewPool(1, func() *exec.Cmd { return exec.Command(os.Args[0]) })
+	defer p.Close()
+	require.Equal(t, []string{"HERD", "ME-belief: overlap"}, p.Acceptances("tolerant"))
+	require.Empty(t, p.Acceptances("servers"))
 }
