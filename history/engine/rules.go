@@ -49,6 +49,7 @@ type Rules struct {
 	// BasicContainers: an image's SHELL, its VOLUMEs below a bind mount and the modes of configs have no effect. Nothing answers
 	// at 127.0.0.11, init makes no process 1, and a shell is stopped with SIGTERM whatever the stop signal is.
 	BasicContainers bool
+	WritableMounts  bool // a container can change a mount that is marked read-only
 
 	// JVMOptionsInEnvironment passes our options in JAVA_TOOL_OPTIONS. Only a JVM that is a role's command, or runs in a container,
 	// has a class-data archive, which ends at the first directory of its class path.

@@ -55,6 +55,7 @@ func For(engine int) Rules {
 		IdenticalHosts:         until(7),
 
 		BasicContainers: until(7),
+		WritableMounts:  until(13),
 
 		JVMOptionsInEnvironment: until(9),
 

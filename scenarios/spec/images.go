@@ -211,5 +211,7 @@ func mountExisting(c *container.Spec, v deploy.Volume, dir string) error {
 	if _, err := os.Stat(source); err != nil {
 		return err
 	}
+	at, _ := c.MountPoint(v.Path) // Mount reports its error
+	c.ReadOnly[at] = v.ReadOnly
 	return c.Mount(source, v.Path)
 }

@@ -31,14 +31,15 @@ func (v *volumes) UnmarshalJSON(b []byte) error {
 			at = entry
 		}
 		bind := named && (strings.ContainsAny(name, "/~") || strings.HasPrefix(name, "."))
-		if bind { // the real files never change anyway
-			at = strings.TrimSuffix(at, ":ro")
+		readOnly := false
+		if bind {
+			at, readOnly = strings.CutSuffix(at, ":ro")
 		}
 		if !path.IsAbs(at) || path.Clean(at) == "/" || strings.Contains(at, ":") {
 			return fmt.Errorf("%q is not an absolute path such as /shared, or NAME:PATH", entry)
 		}
 		if bind {
-			*v = append(*v, deploy.Volume{Name: name, Path: at, Bind: true})
+			*v = append(*v, deploy.Volume{Name: name, Path: at, Bind: true, ReadOnly: readOnly})
 			continue
 		}
 		if at = path.Clean(at); !named {
@@ -60,7 +61,11 @@ func (v *volumes) UnmarshalJSON(b []byte) error {
 func (v volumes) MarshalJSON() ([]byte, error) {
 	var entries []string
 	for _, x := range v {
-		entries = append(entries, strings.TrimPrefix(x.Name+":"+x.Path, x.Path+":"))
+		entry := strings.TrimPrefix(x.Name+":"+x.Path, x.Path+":")
+		if x.ReadOnly {
+			entry += ":ro"
+		}
+		entries = append(entries, entry)
 	}
 	return json.Marshal(entries)
 }

@@ -114,6 +114,7 @@ type Task struct {
 type Volume struct {
 	Name, Path string
 	Bind       bool // Name is a real path instead; such a one becomes part of a container before any run
+	ReadOnly   bool // of a bind mount
 }
 
 // ShowsReadiness reports whether the file says how to see that the whole system is ready.

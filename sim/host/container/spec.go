@@ -29,6 +29,8 @@ type Spec struct {
 	Tmpfs []string          // directories in memory, which are empty at each start
 	Files map[string]string // contents by absolute path
 	Modes map[string]uint32 // the permissions of some of those
+	// ReadOnly says for each mount point whether it is. The innermost that contains a path counts.
+	ReadOnly map[string]bool
 
 	Name     string   // by which reports call it; empty: its role and number
 	HostName string   // empty: Name
@@ -50,7 +52,7 @@ func New(m *Image) (*Spec, error) {
 	s := &Spec{
 		Image: m, Root: m.Root(), Env: slices.Clone(m.Env), WorkDir: path.Join("/", m.WorkDir), User: m.User,
 		Dirs: slices.Clone(m.Volumes), Health: m.Health, Ports: m.Ports, StopSignal: signals["TERM"],
-		Files: map[string]string{}, Modes: map[string]uint32{},
+		Files: map[string]string{}, Modes: map[string]uint32{}, ReadOnly: map[string]bool{},
 	}
 	return s, s.SetStopSignal(m.StopSignal)
 }
@@ -158,6 +160,19 @@ func (s *Spec) AddVolume(at string) {
 	if isBound && own != "" {
 		s.Binds = append(slices.Clip(s.Binds), Bind{Source: own, Target: at})
 	}
+}
+
+// IsReadOnly reports whether a path without symbolic links is in a mount that forbids changes.
+func (s *Spec) IsReadOnly(name string) bool {
+	for ; path.IsAbs(name) && name != "/"; name = path.Dir(name) {
+		if readOnly, isMount := s.ReadOnly[name]; isMount {
+			return readOnly
+		}
+		if slices.Contains(s.Tmpfs, name) || slices.Contains(s.Dirs, name) { // such as a VOLUME below a bind mount
+			return false
+		}
+	}
+	return false
 }
 
 // ForCommands returns a container with the same files and variables, for commands other than its own.

@@ -36,8 +36,12 @@ func (t *thread) openPath(a pathArg, flags, mode int) result {
 		return t.process.install(d, 0, flags&syscall.O_CLOEXEC != 0)
 	case at.mount == nil: // tuning the kernel is for root
 		return fail(syscall.EACCES)
+	case flags&(syscall.O_ACCMODE|syscall.O_TRUNC|exclusive) == syscall.O_CREAT && t.isMountedReadOnly(at):
+		if _, errno := t.statAt(at, true); errno != 0 { // a file that exists can be opened so, as flock(1) does
+			return t.refuseWrite(at)
+		}
 	case writes && t.readOnly(at) && flags&exclusive == syscall.O_CREAT:
-		return t.refuseWrite(at.name())
+		return t.refuseWrite(at)
 	case writes && t.readOnly(at):
 		return t.refuseChange(at, flags&syscall.O_CREAT != 0)
 	case changes:

@@ -17,10 +17,11 @@ const atCwd = -100
 
 // location is where a path leads.
 type location struct {
-	mount *fs.Mount // nil for a special file
-	dir   *fs.File  // with path, the arguments for the mount
-	path  string
-	real  bool // it is a file of the real machine, or a missing name in a directory of it
+	mount  *fs.Mount // nil for a special file
+	dir    *fs.File  // with path, the arguments for the mount
+	path   string
+	follow bool // a symbolic link at the end of the path is followed
+	real   bool // it is a file of the real machine, or a missing name in a directory of it
 
 	absolute string // of a special file; clean
 }
@@ -88,7 +89,7 @@ func (t *thread) pathOf(fd int) (string, syscall.Errno) {
 func (t *thread) walk(dir *fs.File, name string, follow bool) (location, syscall.Errno) {
 	const maxHops = 40
 	for range maxHops {
-		at := location{dir: dir, path: name}
+		at := location{dir: dir, path: name, follow: follow}
 		if dir != nil {
 			at.mount = dir.Mount()
 		} else {

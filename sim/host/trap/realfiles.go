@@ -44,7 +44,17 @@ func (t *thread) costOf(c *call) cost {
 
 // readOnly reports whether nothing can be changed at a location.
 func (t *thread) readOnly(at location) bool {
-	return at.mount == nil || at.real && t.host.rules.ReadOnlyRealFiles
+	return at.mount == nil || at.real && t.host.rules.ReadOnlyRealFiles || t.isMountedReadOnly(at)
+}
+
+// isMountedReadOnly reports whether a container's mount forbids changes. As on Linux, it does not hinder the use of a FIFO.
+func (t *thread) isMountedReadOnly(at location) bool {
+	c := t.host.container()
+	if c == nil || len(c.ReadOnly) == 0 || at.mount == nil || t.host.rules.WritableMounts {
+		return false
+	}
+	name, isFIFO := at.mount.Resolve(at.dir, at.path, at.follow)
+	return !isFIFO && c.IsReadOnly(name)
 }
 
 // refuseChange is the answer to a call that would change something read-only. A call that would fail anyway fails as it would
@@ -56,13 +66,16 @@ func (t *thread) refuseChange(at location, creates bool) result {
 	case !creates && errno != 0:
 		return fail(errno)
 	}
-	return t.refuseWrite(at.name())
+	return t.refuseWrite(at)
 }
 
-func (t *thread) refuseWrite(name string) result {
+func (t *thread) refuseWrite(at location) result {
+	if t.isMountedReadOnly(at) {
+		return fail(syscall.EROFS)
+	}
 	if !t.host.rules.ReadOnlyRealFiles { // /proc, /sys and /dev are root's
 		return fail(syscall.EACCES)
 	}
-	t.host.guest.refused(t.newRefusal("was refused a change of "+name+", which is a file of the real machine", "hunt again: only stored plans of an earlier release cannot change such files", syscall.EROFS))
+	t.host.guest.refused(t.newRefusal("was refused a change of "+at.name()+", which is a file of the real machine", "hunt again: only stored plans of an earlier release cannot change such files", syscall.EROFS))
 	return fail(syscall.EROFS)
 }

@@ -43,7 +43,7 @@ func (p socketPaths) MakeSocket(name string) (uint64, syscall.Errno) {
 		return 0, errno
 	}
 	if t.readOnly(at) {
-		return 0, syscall.Errno(-t.refuseWrite(at.name()))
+		return 0, syscall.Errno(-t.refuseWrite(at))
 	}
 	if errno := at.mount.MakeSocket(at.dir, at.path, t.permissions(0o777)); errno != 0 {
 		return 0, errno

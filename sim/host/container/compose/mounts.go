@@ -27,9 +27,6 @@ func (c *converter) mountVolumes(spec *container.Spec, s types.ServiceConfig) (s
 		if v.Volume != nil && v.Volume.NoCopy {
 			c.ignored["volumes.volume.nocopy"] = true
 		}
-		if v.ReadOnly {
-			c.ignored["volumes.read_only"] = true
-		}
 		at, err := spec.MountPoint(v.Target)
 		switch {
 		case err != nil:
@@ -49,6 +46,7 @@ func (c *converter) mountVolumes(spec *container.Spec, s types.ServiceConfig) (s
 		if err != nil {
 			return nil, err
 		}
+		spec.ReadOnly[at] = v.ReadOnly
 		if c.file.Volumes[v.Source].External {
 			c.warn("the external volume " + v.Source + " starts without the data that your engine has in it")
 		}

@@ -75,6 +75,19 @@ func (m *Mount) Locate(dir *File, path string, follow bool) (outside string, rea
 	return r.outside, r.reached.real
 }
 
+// Resolve returns the absolute path without symbolic links of a file or of a missing last name, and whether it is a FIFO.
+// The path is empty if it leads nowhere.
+func (m *Mount) Resolve(dir *File, p string, follow bool) (name string, isFIFO bool) {
+	e, _, _ := m.find(dir, p, follow)
+	switch {
+	case e.node != nil && e.node.kind == directory:
+		return path.Join(m.env.Root, e.node.fromTop()), false
+	case e.dir == nil:
+		return "", false
+	}
+	return path.Join(m.env.Root, e.dir.fromTop(), e.name), e.node != nil && e.node.special == TypeFIFO
+}
+
 // Itself is the path of the file that is given as the directory, even if that has no name any more. No program can write it.
 const Itself = "\x00"
 
