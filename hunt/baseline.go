@@ -18,11 +18,12 @@ func (c *Config) beginStep(step string) {
 
 // seedRun is the run that stands for a seed.
 type seedRun struct {
-	Outcome *outcome.Outcome
-	Plan    *scenarios.Plan // nil if the worker has drawn it from the seed
-	Runs    int             // that the seed had
-	Nth     int             // of those is the one that stands, if it has a pattern
-	Pattern string          // whose own run it is; empty for the first
+	Outcome  *outcome.Outcome
+	Plan     *scenarios.Plan     // nil if the worker has drawn it from the seed
+	Runs     int                 // that the seed had
+	Nth      int                 // of those is the one that stands, if it has a pattern
+	Scenario *scenarios.Scenario // the form in which it ran
+	Pattern  string              // whose own run it is; empty for the first
 }
 
 // Baseline runs the plan of a seed without its faults, and keeps its history.
@@ -37,6 +38,7 @@ func (c *Config) RunSeed(s *scenarios.Scenario, first trial.Trial) (seedRun, err
 	first.Of = trial.ProfileOf(s)
 	r, err := newSeeds(c, runnerOf(context.Background(), c.Pool)).run(job{first: first})
 	run := seedRun{Outcome: r.Outcome, Plan: r.Plan, Runs: 1 + r.Further, Nth: 1 + r.Further, Pattern: r.Pattern}
+	run.Scenario = job{first: first}.inFormOf(r.judgedRun).first.Of.Scenario
 	if r.Pattern == patterns.Simple {
 		run.Nth = 1
 	}

@@ -46,7 +46,8 @@ type Config struct {
 	Confirm         int // replays that must show a finding
 	Shrink          int // runs that shrinking a finding may take
 	Pool            *worker.Pool
-	Journal         *Journal // from which the hunt can be resumed; nil: it cannot
+	Second          *SecondForm // of the only scenario; nil if it has none
+	Journal         *Journal    // from which the hunt can be resumed; nil: it cannot
 	Listen          Listener
 
 	// Expected has the rules that a scenario must violate, by its name. Such a finding is reported, and fails nothing. It

@@ -96,7 +96,7 @@ func (t Triager) replayAgain(f *Found, replay trial.Trial, first *outcome.Outcom
 // auditIfDifferent audits a run of a reused worker that differs from one in a new process, unless none is reused any more.
 // It returns the run that counts: what only a reused worker shows is not confirmed.
 func (t Triager) auditIfDifferent(replay trial.Trial, reused, fresh *outcome.Outcome) (*outcome.Outcome, error) {
-	if lab.Agree(reused, fresh) || t.runner.Isolation(replay.Of.Name) != nil {
+	if lab.Agree(reused, fresh) || t.runner.Isolation(replay.Of.Key()) != nil {
 		return reused, nil
 	}
 	x, err := t.runner.Audit(replay, reused)

@@ -162,10 +162,12 @@ func (h *hunt) take(j job, r seedResult) (enough bool, _ error) {
 	if h.leavesOut(of.Scenario, j.seed) { // it was under way, which depends on the number of workers
 		return false, nil
 	}
-	if err := h.checkSetup(j, r.judgedRun); err != nil {
+	if err := h.checkSetup(j.inFormOf(r.judgedRun), r.judgedRun); err != nil {
 		return false, err
 	}
 	r.judgedRun = h.withoutSharing(j, r.judgedRun)
+	j = j.inFormOf(r.judgedRun)
+	of = j.first.Of
 	x, alone := recordOfSeed(j, r), r.outcomeAs(j.seed)
 	alone.Exact, alone.Tier = of.Exact, of.Tier
 	if r.Repeat != nil && h.summary.shared[r.Repeat.Name] {
@@ -181,11 +183,12 @@ func (h *hunt) take(j job, r seedResult) (enough bool, _ error) {
 	}
 	runs := append([]judgedRun{r.judgedRun}, r.Later...)
 	for _, run := range runs {
+		of := j.inFormOf(run).first.Of
 		run.Outcome.Exact, run.Outcome.Tier = of.Exact, of.Tier // a lost worker could not say
 	}
 	h.noteUndecided(of, out)
 	for _, run := range runs {
-		h.seeAll(j, run)
+		h.seeAll(j.inFormOf(run), run)
 	}
 	if h.Listen.Record != nil {
 		h.Listen.Record(x)

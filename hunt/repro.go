@@ -81,6 +81,15 @@ func (r *Repro) NeedsTierB() bool {
 	return r.Tier == "B" && r.Plan.FaultsGuestProcesses()
 }
 
+// Processes reports whether the clients of a Go test were processes when the plan was saved, and whether the plan says so at all.
+func (r *Repro) Processes() (were, isKnown bool) {
+	record := r.record()
+	if record == nil {
+		return r.Settings["processes"] == "true", r.Settings != nil
+	}
+	return record.Settings["processes"] == "true", true
+}
+
 // JSON returns the form for files.
 func (r *Repro) JSON() []byte { return foldPlans(Encode(r)) }
 

@@ -38,6 +38,7 @@ func (r *seeds) firstPlan(of trial.Profile, seed scenarios.Seed) (*scenarios.Pla
 func (r *seeds) run(j job) (seedResult, error) {
 	x := r.begin(j)
 	runs, decidedAfter := x.judgeAll()
+	runs, decidedAfter = x.addSecondForm(runs, decidedAfter)
 	if len(runs) == 0 {
 		return seedResult{}, x.err
 	}
@@ -165,7 +166,7 @@ func (x *plannedSeed) judge(try planner.Try) (run judgedRun, _ patterns.Observat
 	if try.OfRoot {
 		t.Purpose, run.repeats = trial.Repeat, fmt.Sprint(try.Run)
 	}
-	run.Pattern = try.Pattern
+	run.Pattern, run.of = try.Pattern, &x.first.Of
 	switch {
 	case isFirst && x.plan != nil:
 		run.Plan = x.plan
@@ -196,7 +197,7 @@ func (x *plannedSeed) judgeControl(of judgedRun) (judgedRun, error) {
 		judge.QuoteControl(&out, control.Finding)
 	}
 	result.Outcome = &out
-	return judgedRun{Answer: result.Answer, Plan: control.Plan, Pattern: of.Pattern}, nil
+	return judgedRun{Answer: result.Answer, Plan: control.Plan, Pattern: of.Pattern, of: of.of}, nil
 }
 
 // observe returns what an observing run shows. The runner makes that run for the first seed that needs it.
@@ -213,7 +214,7 @@ func (r *seeds) observe(like trial.Trial, try planner.Try) (observation, error) 
 			x = again
 		}
 	}
-	seen := observation{x.Observed, try.Run, x.Outcome}
+	seen := observation{Observation: x.Observed, run: try.Run, outcome: x.Outcome}
 	// A worker that has crashed cannot say that, and none knows what is accepted.
 	seen.Failed = r.config.reportsAny(x.Outcome) || len(x.FailedControls) > 0
 	return seen, nil

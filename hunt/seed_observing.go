@@ -19,6 +19,7 @@ type observation struct {
 	patterns.Observation
 	run     planner.Run
 	outcome *outcome.Outcome
+	form    string // trial.SecondForm, or empty
 }
 
 // sharedRun is what has gone wrong in such a run. Each seed that needs it has a copy, since a hunt may have only that seed.
@@ -63,7 +64,7 @@ func (c *Config) repeatIn(runs []judgedRun, whole seedResult, observed []observa
 // failed by then. If it has not failed even so, a warning quotes that finding.
 func (c *Config) addObserved(r *seedResult, o observation) {
 	out := o.outcome
-	shared := sharedRun{Name: fmt.Sprint(out.Scenario, o.run), Ledger: judge.Entries(out), Warnings: doubtsOf(out)}
+	shared := sharedRun{Name: fmt.Sprint(out.Scenario, o.run) + o.form, Ledger: judge.Entries(out), Warnings: doubtsOf(out)}
 	if len(shared.Ledger) == 0 && !o.CannotStartTwice {
 		return
 	}

@@ -29,6 +29,7 @@ type judgedRun struct {
 	Pattern  string          `json:"pattern,omitempty"` // whose own run it is
 	repeats  string          // names the observing run that it repeats, if any
 	controls []trial.FailedControl
+	of       *trial.Profile // of the form in which it ran; nil stands for that of its job
 }
 
 // seedResult is what a hunt counts of a seed. One run stands for it: the one with a finding to report, or else the first.

@@ -136,9 +136,9 @@ func (t Triager) Triage(ctx context.Context, s *scenarios.Scenario, p *scenarios
 
 func (t Triager) triage(of trial.Profile, p *scenarios.Plan, signature string) (Found, error) {
 	defer t.runner.Forget(trial.Shrink)
-	reusing := t.runner.Isolation(of.Name) == nil
+	reusing := t.runner.Isolation(of.Key()) == nil
 	f, err := t.shrinkAndConfirm(of, p, signature)
-	if isolation := t.runner.Isolation(of.Name); isolation != nil {
+	if isolation := t.runner.Isolation(of.Key()); isolation != nil {
 		// Shrinking has relied on reused workers, which differ. It cannot do better if not even the original plan shows the finding.
 		if reusing && isolation.Unaudited > 0 && err == nil && !f.isRefuted() {
 			f, err = t.shrinkAndConfirm(of, p, signature)

@@ -48,6 +48,10 @@ type Scenario struct {
 	// GoFailures is set if the clients are real processes of a Go test. It returns the failed assertions and data races of a run.
 	GoFailures func(*history.Log) *outcome.Finding
 
+	// IsSecondForm is set in a Go test's scenario with clients that are processes, if the test also has one without them.
+	// Both have the same name, and the same workers.
+	IsSecondForm bool
+
 	added       patterns.Story // the Story as AddStory alone would have made it
 	killsGuests bool           // KillGuests was called
 

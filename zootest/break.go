@@ -21,11 +21,12 @@ func (h *goTest) stopBefore(event string) {
 	if n < 2 {
 		h.t.Fatal("zootest: -zoobreak.break: there is nothing before event 1; name a later one")
 	}
+	plan := h.planToLookAt()
 	if h.settings.Processes {
-		h.t.Fatal("zootest: -zoobreak.break stops clients that are in this process; with the setting processes, read the report's timeline instead")
+		h.t.Fatal("zootest: -zoobreak.break stops clients that are in this process; for clients that are processes, read the report's timeline instead")
 	}
 	var stacks string
-	out, _ := scenarios.Run(h.scenario, h.planToLookAt(), scenarios.Options{Until: n - 1, Trace: true, Judged: func(*outcome.Outcome) {
+	out, _ := scenarios.Run(h.scenario, plan, scenarios.Options{Until: n - 1, Trace: true, Judged: func(*outcome.Outcome) {
 		if guest.Traced() {
 			runtime.Breakpoint() // the event comes next: look at the other goroutines
 		}

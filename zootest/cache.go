@@ -15,13 +15,8 @@ import (
 
 // logInputs makes the workers' files and variables count for go test's cache.
 func (h *goTest) logInputs(command func() *exec.Cmd) func() *exec.Cmd {
-	check := func(err error) {
-		if err != nil {
-			h.warn(regression.Warning(warnings.MachineLimit, "cache", "cannot keep this result out of go test's cache, so pass -count=1: %v", err))
-		}
-	}
 	if !testcache.Enabled() || !h.cacheable() {
-		check(testcache.Disable())
+		h.warnIfCached(testcache.Disable())
 		return command
 	}
 	dir := h.t.TempDir()
@@ -32,12 +27,18 @@ func (h *goTest) logInputs(command func() *exec.Cmd) func() *exec.Cmd {
 		for n := range workers.Load() {
 			logs = append(logs, logOf(n+1))
 		}
-		check(testcache.Relay(logs, packageDir))
+		h.warnIfCached(testcache.Relay(logs, packageDir))
 	})
 	return func() *exec.Cmd {
 		c := command()
 		c.Args = slices.Insert(c.Args, 1, "-"+testcache.LogFlag+"="+logOf(workers.Add(1)))
 		return c
+	}
+}
+
+func (h *goTest) warnIfCached(err error) {
+	if err != nil {
+		h.warn(regression.Warning(warnings.MachineLimit, "cache", "cannot keep this result out of go test's cache, so pass -count=1: %v", err))
 	}
 }
 

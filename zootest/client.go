@@ -38,12 +38,12 @@ func (h *goTest) beClient() {
 	h.watchRecords()
 	c := &client{link: goclient.Open(), assertions: watch(h.t)}
 	c.link.BeforeRequest = c.report
-	c.watchLog()
+	late := c.watchLog()
 	takeDropped()
 	cleanups := gotest.Begin(true)
 	c.link.Tell(goclient.Message{Ready: true, Failed: c.earlyFailure()})
 	greeting := (<-c.link.Orders()).Greeting
-	p := guest.StartOwn(c.link, *greeting, h.plannedOps(greeting), h.program, c.report)
+	p := guest.StartOwn(c.link, *greeting, h.plannedOps(greeting), h.program, c.report, late)
 	for o := range c.link.Orders() {
 		c.report()
 		switch {
@@ -69,23 +69,29 @@ func (c *client) earlyFailure() *goclient.Log {
 
 // watchLog reports a failure in the instant in which it is logged, because the process may be killed in the next.
 // One without a line, such as that of t.Fail, waits for the program's next declaration, or for a tick.
-func (c *client) watchLog() {
-	const tick = time.Second
-	logged := make(chan struct{}, 1)
-	_ = gotest.OnLog(c.t, c.lineage, func() { // without that hook the ticks find all failures
+// It also reports the ticks that are late, as they are while a goroutine keeps the processor.
+func (c *client) watchLog() (lateTicks <-chan struct{}) {
+	const tick, tolerance = time.Second, time.Millisecond
+	logged, late := make(chan struct{}, 1), make(chan struct{})
+	signal := func(to chan struct{}) {
 		select {
-		case logged <- struct{}{}:
+		case to <- struct{}{}:
 		default:
 		}
-	})
+	}
+	_ = gotest.OnLog(c.t, c.lineage, func() { signal(logged) }) // without that hook the ticks find all failures
 	go func() {
 		for ticks := time.Tick(tick); ; c.report() {
 			select {
 			case <-logged:
-			case <-ticks:
+			case due := <-ticks:
+				if time.Since(due) > tolerance {
+					signal(late)
+				}
 			}
 		}
 	}()
+	return late
 }
 
 // report tells the simulator what has happened to the test since the last call.

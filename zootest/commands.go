@@ -17,18 +17,18 @@ import (
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
-// replayCommand returns the command that runs one plan of this test again: a file, a zb1: line, or inlineName.
+// replayCommand returns the command that runs one plan of this test again, in the form s: a file, a zb1: line, or inlineName.
 //
 // A test cannot learn the directory in which go test was typed, so the command names the package by its import path, which
 // works anywhere in the module. The plan's file is relative to the package, where go test runs the test.
-func (h *goTest) replayCommand(plan string) cmdline.Command {
-	args := scenarios.Secrets(h.scenario, nil).Mask().Words(forwarded())
-	g := cmdline.GoTest{Build: thisBuild(), Test: h.t.Name(), Package: thisPackage(), Args: withFlags(args, h.second.flags())}
+func (h *goTest) replayCommand(s *scenarios.Scenario, plan string) cmdline.Command {
+	args := scenarios.Secrets(s, nil).Mask().Words(forwarded())
+	g := cmdline.GoTest{Build: thisBuild(), Test: h.t.Name(), Package: thisPackage(), Args: withFlags(args, h.flags)}
 	if plan != inlineName {
 		g.Flags = []string{"-zoobreak.plan=" + filepath.ToSlash(plan)}
 	}
-	for _, e := range h.settings.ForReplay() {
-		if !given(e.Name) && (h.second == nil || e.Name != processesSetting) {
+	for _, e := range s.Settings.ForReplay() {
+		if !given(e.Name) && (h.flags == nil || e.Name != processesSetting) {
 			g.Flags = append(g.Flags, "-zoobreak."+e.Name+"="+e.Value)
 		}
 	}

@@ -31,7 +31,7 @@ func TestAHuntWithoutFaultsOnOneWorker(t *testing.T) {
 	require.Contains(t, output, "Not tested: any fault.")
 	require.NotContains(t, output, "warning")
 	if !guest.Exact { // tier B repeats runs in new processes
-		require.Len(t, files(t, filepath.Join(dir, "process-*")), 2, "the test and its worker")
+		require.Len(t, files(t, filepath.Join(dir, "process-*")), 3, "the test, the worker of its first run, and that of its seeds")
 	}
 
 	passed, output = victim(t, dir, "^Fine$", "-zoobreak.no-faults")

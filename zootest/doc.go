@@ -24,12 +24,11 @@
 // Each of 200 seeds draws a plan of faults, and checkers examine the history of its run. If a rule is violated, the test
 // fails with a timeline, and saves a shrunk plan under testdata/zoobreak. Commit that plan: it runs first from then on.
 //
-// Under plain go test a replay can occasionally differ. Under "zoobreak test" the seed also schedules
-// goroutines, so runs are deterministic, and processes can be paused and killed.
+// Under plain go test the clients share one process, where a replay can occasionally differ. On Linux the strong seeds also run
+// with each client in a process of its own, which can be killed and paused. A test that works only so, because a library dials by
+// itself, has package state or stalls on a mutex, runs 32 seeds as processes. One whose clients share memory stays in one process.
 //
-// If a library dials by itself, keeps its client in a package variable, or starts goroutines in init, add the option
-// Setting("processes", "true"). Each client is then a process of its own, on Linux. That also gives deterministic runs, pauses
-// and kills under plain go test, but the clients share no memory.
+// Under "zoobreak test" the seed also schedules goroutines, so runs in one process are deterministic, and have kills and pauses.
 //
 // # What a program calls
 //
@@ -92,7 +91,7 @@
 //	                      0 ends the test at the first failure
 //	-zoobreak.strategy    a search strategy, such as portfolio; seeds are then run numbers
 //	-zoobreak.break       with a plan or a seed: stop before this event, in the debugger if attached
-//	-zoobreak.processes   each client in a process of its own
+//	-zoobreak.processes   true or false: whether each client has a process of its own, in all seeds
 //	-zoobreak.exact       fail unless the test runs under zoobreak test
 //	-zoobreak.schedule    the goroutine order under zoobreak test
 package zootest

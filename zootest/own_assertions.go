@@ -19,31 +19,31 @@ var (
 // hasAssertion reports whether a program's own function checks a result, beyond that a call has succeeded. An assertion that
 // holds leaves no trace in a run, so this reads the source. In doubt it is false.
 func hasAssertion(program func(*Process)) bool {
-	function, _ := sourceOfProgram(program)
+	function, _, _ := sourceOfProgram(program)
 	return function != nil && containsNode(function, isAssertion)
 }
 
 // sourceOfProgram returns the declaration or the literal of a function with its file, or nil if that cannot be read.
-func sourceOfProgram(program func(*Process)) (ast.Node, *ast.File) {
+func sourceOfProgram(program func(*Process)) (_ ast.Node, _ *ast.File, path string) {
 	f := runtime.FuncForPC(reflect.ValueOf(program).Pointer())
 	if f == nil {
-		return nil, nil
+		return nil, nil, ""
 	}
 	name, line := f.FileLine(f.Entry())
 	positions := token.NewFileSet()
 	file, err := parser.ParseFile(positions, name, nil, 0)
 	if err != nil {
-		return nil, nil
+		return nil, nil, ""
 	}
 	for n := range ast.Preorder(file) {
 		switch n.(type) {
 		case *ast.FuncLit, *ast.FuncDecl:
 			if positions.Position(n.Pos()).Line == line {
-				return n, file
+				return n, file, name
 			}
 		}
 	}
-	return nil, nil
+	return nil, nil, ""
 }
 
 func isAssertion(n ast.Node) bool {

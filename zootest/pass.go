@@ -30,7 +30,7 @@ func (h *goTest) pass(r *regression.Result) {
 			h.annotate("warning", "zootest: unused acceptance", w.Subject+" was never violated here")
 		}
 	}
-	text := h.early + p.Headline + "\n" + strings.Join(append(p.Lines, h.notShared()...), "\n")
+	text := h.early + p.Headline + "\n" + strings.Join(slices.Concat(p.Lines, h.describeWay(), h.notShared()), "\n")
 	if h.failsWithoutVerdict() {
 		return
 	}

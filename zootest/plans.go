@@ -76,10 +76,12 @@ func (h *goTest) runnable() (files []string) {
 	}
 	h.refuseOrphans()
 	for _, file := range savedPlans(h.t.Name()) {
-		if h.needsProcesses(file) {
+		r, err := hunt.LoadRepro(file)
+		if err == nil && h.lacksFormOf(r) {
+			h.warn(regression.Warning(warnings.PlanUntested, file, "%s was not run: its clients are processes, and %v", file, h.noProcesses))
 			continue
 		}
-		if r, err := hunt.LoadRepro(file); err == nil && r.NeedsTierB() && !h.scenario.Exact() {
+		if err == nil && r.NeedsTierB() && !h.formOf(r).Exact() {
 			h.t.Logf("%s: not run: it %s", file, onlyInTierB)
 			h.annotate("warning", "zootest: a saved plan was not run", file+" needs zoobreak test instead of go test")
 			continue
@@ -159,5 +161,5 @@ func (h *goTest) tell(x regression.Plan) {
 }
 
 func (h *goTest) summaryOf(x regression.Plan) hunt.Summary {
-	return hunt.SummaryOf(h.scenario, x.Found.Outcome, h.test.Patterns())
+	return hunt.SummaryOf(x.Found.Scenario, x.Found.Outcome, h.test.Patterns())
 }

@@ -1,15 +1,19 @@
 package zootest
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/regression"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/callsites/golang"
 	"github.com/zoobreak/zoobreak/sim/host/goclient"
 	"github.com/zoobreak/zoobreak/sim/host/gotest"
@@ -18,8 +22,32 @@ import (
 
 // This file gives the clients of a hunt their command, if they are processes. client.go is such a process.
 
-// processesSetting is the name of that setting, and processesOption how a test gives it.
-const processesSetting, processesOption = "processes", `zootest.Setting("processes", "true")`
+// processesSetting is the name of that setting.
+const processesSetting = "processes"
+
+// processesEntry gives it a value that overrides all others.
+func processesEntry(on bool) settings.Entry {
+	return settings.Entry{Name: processesSetting, Value: fmt.Sprint(on), Source: settings.Option, Spelling: "-zoobreak." + processesSetting}
+}
+
+// takeBackProcesses reports whether the test must start again in one process, because the setting was meant for many tests, and
+// a client of this one has needed the memory of others.
+func (h *goTest) takeBackProcesses(r *regression.Result, err error) bool {
+	origin := h.settings.Origin(processesSetting)
+	decides := func(p regression.Plan) bool { return p.Decides }
+	if !h.settings.Processes || h.scenario.IsSecondForm || !origin.Source.IsShared() || slices.ContainsFunc(r.Plans, decides) {
+		return false
+	}
+	for _, p := range r.Plans {
+		err = errors.Join(err, p.Err)
+	}
+	var refusal *history.SetupError
+	h.isRefused = errors.As(err, &refusal) && refusal.Kind == goclient.CannotCross
+	if h.isRefused {
+		h.warn(reports.Warning{Warning: origin.Ignored(refusal.What() + "; this test stays in one process")})
+	}
+	return h.isRefused
+}
 
 // failedAboveEnv tells clients that a test above theirs has failed outside the simulation too, so that no run is to blame.
 const failedAboveEnv = "ZOOTEST_FAILED_ABOVE"

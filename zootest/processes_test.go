@@ -278,12 +278,11 @@ func TestAVariableThatWasNotSharedLeavesNoVerdict(t *testing.T) {
 	require.Regexp(t, `no verdict: the program changes holders,`, withoutFaults(t, t.TempDir(), "Captures", false))
 }
 
-func TestAHuntWithoutAVerdictContinuesAsProcesses(t *testing.T) {
+func TestATestWithoutAVerdictInOneProcessRunsAsProcesses(t *testing.T) {
 	slowtest.Mark(t)
 	t.Setenv("ZOOTEST_WHEEL", "1")
-	const continues = `package github.com/zoobreak/zoobreak/zootest has a goroutine .* continues with each client in a process`
-	output := withoutFaults(t, t.TempDir(), "CorrectOnWheel", false)
-	require.Regexp(t, continues+`(?s:.*)1 seed passed(?s:.*)add the option zootest.Setting\("processes", "true"\)`, output)
+	const continues = asProcessesOnly + `, because package github.com/zoobreak/zoobreak/zootest has a goroutine`
+	require.Regexp(t, continues+`(?s:.*)1 seed passed`, withoutFaults(t, t.TempDir(), "CorrectOnWheel", true))
 	withoutFaults(t, t.TempDir(), "CorrectOnWheel", true, "-zoobreak.processes", "-zoobreak.accept=variable-not-shared")
 	require.NotRegexp(t, continues, withoutFaults(t, t.TempDir(), "CorrectOnWheel", false, "-zoobreak.processes=false"))
 
@@ -300,8 +299,9 @@ func TestAFindingOfClientsThatNeverConnectedIsNotKept(t *testing.T) {
 		return
 	}
 	dir := t.TempDir()
-	output := withoutFaults(t, dir, "DialsByItself", false)
-	require.Regexp(t, `dials by itself.* continues with each client in a process(?s:.*)1 seed passed(?s:.*)add the option`, output)
+	output := withoutFaults(t, dir, "DialsByItself", true)
+	require.Regexp(t, asProcessesOnly+`.*dials by itself(?s:.*)1 seed passed`, output)
+	require.NotContains(t, output, "fails:")
 	require.Empty(t, files(t, filepath.Join(dir, kept, "*.json")))
 }
 
@@ -325,7 +325,7 @@ func TestProcessesGiveEqualDigestsInAnotherShell(t *testing.T) {
 func TestABusyLoopOfAProcessIsAFinding(t *testing.T) {
 	t.Parallel()
 	slowtest.LongOnly(t, "the loop spins for many seconds of real time")
-	require.Regexp(t, `program-stuck \[bug\].* at processes_test\.go:\d+`, withoutFaults(t, t.TempDir(), "Spins", false, "-zoobreak.processes"))
+	require.Regexp(t, `busy-loop \[bug\].* at .*processes_test\.go:\d+`, withoutFaults(t, t.TempDir(), "Spins", false, "-zoobreak.processes"))
 }
 
 func TestARefusalThatNeedsAFaultEndsTheHuntToo(t *testing.T) {

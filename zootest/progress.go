@@ -50,7 +50,9 @@ func (h *goTest) follow(ctx context.Context, c *hunt.Config) (_ context.Context,
 	}()
 	start := time.Now()
 	h.shown = start
+	hasRun := h.announceLongRun("the first seed")
 	c.Listen.Progress = func(s hunt.Summary) {
+		hasRun()
 		if time.Since(h.shown) >= min(max(quietFor, h.shown.Sub(start)/2), time.Minute) {
 			h.shown = time.Now()
 			h.announce(searched(*c, s, h.shown.Sub(start)))
@@ -58,6 +60,7 @@ func (h *goTest) follow(ctx context.Context, c *hunt.Config) (_ context.Context,
 	}
 	save := c.Listen.Seen
 	c.Listen.Seen = func(f hunt.Found) {
+		hasRun()
 		if _, misused := f.Outcome.Find(misuse); !misused { // a model of the wrong types finds false violations
 			save(f)
 			h.shown = time.Now()
@@ -69,9 +72,27 @@ func (h *goTest) follow(ctx context.Context, c *hunt.Config) (_ context.Context,
 		c.Finished = h.announceWithLine
 	}
 	return ctx, func() {
+		hasRun()
 		cancel()
 		signal.Stop(signals)
 	}
+}
+
+// announceLongRun prints lines of progress, less and less often, until stop is called. Stop may be called again.
+func (h *goTest) announceLongRun(what string) (stop func()) {
+	ended, stop := context.WithCancel(context.Background())
+	start, wait := time.Now(), max(quietFor, time.Second)
+	go func() {
+		for ; ; wait = min(2*wait, time.Minute) {
+			select {
+			case <-ended.Done():
+				return
+			case <-time.After(wait):
+				h.announce(fmt.Sprintf("%s is still running after %v", what, time.Since(start).Round(time.Second)))
+			}
+		}
+	}()
+	return stop
 }
 
 // searched describes how far the search has come.
@@ -117,7 +138,7 @@ func (h *goTest) failInterrupted(c hunt.Config, s hunt.Summary) {
 func heldBack() bool { return !testing.Verbose() && progress.Relayed() }
 
 func (h *goTest) announce(line string) {
-	progress.Println("zoobreak: " + h.scenario.Name + ": " + line)
+	progress.Println("zoobreak: " + h.t.Name() + ": " + line)
 }
 
 // announceRarely leaves the line out if the last one was printed a moment ago.
@@ -146,7 +167,7 @@ func (h *goTest) relayIfInterrupted(f hunt.Found) error {
 	}
 	var text strings.Builder
 	plan, _ := repro(f).Line()
-	err := reports.Text(&text, f.Report(h.replayCommand(plan).String()))
+	err := reports.Text(&text, f.Report(h.replayCommand(f.Scenario, plan).String()))
 	for line := range strings.Lines(text.String()) {
 		progress.Println(strings.TrimSuffix(line, "\n"))
 	}

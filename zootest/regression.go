@@ -12,22 +12,23 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
 	"github.com/zoobreak/zoobreak/hunt/regression"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 var advice = regression.Advice{
 	Accept:     `add the option zootest.Accept(%q, "why")`,
 	Expect:     "the Expect",
 	Thorough:   "add the option zootest.Thorough()",
-	Restarts:   "set World.Kills and World.Pauses, under zoobreak test",
+	Restarts:   "set World.Kills and World.Pauses",
 	LongerHunt: "raise -zoobreak.for",
 	Incomplete: "Check the recipe's paths, ACLs and number of clients. To see why a call fails, pass its error to t.Error.",
 	Unfired:    "Run other seeds, or keep the program working while p.Running() is true.",
 	Unchecked: `Do one of these:
   - Connect to p.Servers() through p.Dial. Under zoobreak test a plain net.Dial reaches them too.
-  - For a library that dials by itself, or keeps its client in a package variable, add ` + processesOption + `.
   - Wait for the session, or for the reply to a request, before the program returns.
   - Report a lock with p.Acquired and p.Released, or use a p.Counter.
   - Check a property of your own with a Promise, or pass a checker to Judge.`,
@@ -51,11 +52,11 @@ func (h *goTest) completeTest() {
 	t.Checkers, t.Kinds, t.Advice, t.FaultsOff = h.judges, h.kinds, h.advice(), h.faultsOffByFlag
 	t.Folders, t.Repro = []string{inPackage(kept)}, repro
 	t.PlanName = func(f hunt.Found, _ *hunt.Repro) string { return findingName(h.t.Name(), f) + ".json" }
-	t.Open = func(*hunt.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.scenario, h.pool, nil }
+	t.Open = func(r *hunt.Repro) (*scenarios.Scenario, *worker.Pool, error) { return h.formOf(r), h.pool, nil }
 	t.Prepare, t.Hunt, t.Failing, t.Progress = h.addWorkers, h.huntWith, h.announceFailure, h.announceRarely
 	t.Neighbors.Exact, t.ExactUnsigned = neighbors.Exact{Scenario: h.scenario.Name, Fresh: true, History: true, Trace: true}, true
 	if *planFlag != "" { // otherwise the hunt follows
-		t.Neighbors.Hunt, t.Neighbors.Notice = h.replayCommand(inlineName).String(), h.announce
+		t.Neighbors.Hunt, t.Neighbors.Notice = h.replayCommand(h.scenario, inlineName).String(), h.announce
 	}
 	h.test, h.shown = t, time.Now()
 	if err := t.AcceptStanding(inPackage(hunt.Acceptances)); err != nil {
@@ -66,11 +67,8 @@ func (h *goTest) completeTest() {
 
 func (h *goTest) advice() regression.Advice {
 	a := advice
-	switch {
-	case h.killsLeftOut:
-		a.Restarts = "run this test with zoobreak test"
-	case h.settings.Processes:
-		a.Restarts = "set World.Kills and World.Pauses"
+	if !guest.Exact && !h.settings.Processes { // chooseWay knows better for a World
+		a.Restarts = "set World.Kills and World.Pauses, under zoobreak test"
 	}
 	if h.hasOtherService() {
 		a.Unchecked = uncheckedWithoutZooKeeper
@@ -83,7 +81,7 @@ func (h *goTest) addWorkers(c *hunt.Config) error {
 	if c.Only != nil && c.Strategy != "" {
 		h.t.Fatalf("zootest: -zoobreak.strategy: there is only one seed, %v, and nothing to choose", *c.Only)
 	}
-	c.Pool, c.Schedule = h.pool, schedule(h.t)
+	c.Pool, c.Schedule, c.Second = h.pool, schedule(h.t), h.second
 	return nil
 }
 
@@ -96,11 +94,9 @@ func (h *goTest) runTest(ctx context.Context) {
 	}
 	h.takeSeedFlag()
 	r, err := h.test.Run(ctx)
-	h.next = h.otherWay(r, err)
-	if h.next != nil {
+	if h.takeBackProcesses(r, err) {
 		return
 	}
-	h.warnOfPlansOfProcesses()
 	h.warn(r.Warnings...)
 	h.tellPlans(r.Plans)
 	if r.Seeds == nil && err == nil {
@@ -157,6 +153,7 @@ func (h *goTest) failFor(why string) {
 func (h *goTest) tellSeeds(r *regression.Result) {
 	h.t.Helper()
 	if len(r.Findings)+len(r.Others) > 0 {
+		h.warnOfUnshared()
 		h.fail(r)
 	} else {
 		h.skipIfAsked(r.Seeds.Summary)
@@ -186,9 +183,10 @@ func (h *goTest) huntWith(ctx context.Context, c hunt.Config) (hunt.Summary, []h
 			stop()
 		}
 	}
-	reusing := h.pool.Lab.Isolation(h.scenario.Name) == nil
+	key := trial.ProfileOf(h.scenario).Key()
+	reusing := h.pool.Lab.Isolation(key) == nil
 	summary, found, err := hunt.Hunt(ctx, c)
-	isolation := h.pool.Lab.Isolation(h.scenario.Name)
+	isolation := h.pool.Lab.Isolation(key)
 	if reusing && isolation != nil && isolation.Unaudited > 0 && len(found) == 0 && err == nil && ctx.Err() == nil && c.For == 0 {
 		summary, found, err = hunt.Hunt(ctx, c)
 	}

@@ -38,12 +38,12 @@ func (h *goTest) writeReport(w io.Writer, f hunt.Found) error {
 		return err
 	}
 	saved.Dir = filepath.Join(out(h.t), name)
-	saved.FromFolder = h.replayCommand(filepath.Join(saved.Dir, hunt.PlanFile)).String()
+	saved.FromFolder = h.replayCommand(f.Scenario, filepath.Join(saved.Dir, hunt.PlanFile)).String()
 	if err := cmp.Or(reportdir.Plots(dir, saved), hunt.Render(dir, saved)); err != nil {
 		return err
 	}
 	listReport(w, dir, h.inFull())
-	return writeOrder(w, dir, &hunt.Subject{Scenario: h.scenario, Plan: f.Plan, Finding: saved})
+	return writeOrder(w, dir, &hunt.Subject{Scenario: f.Scenario, Plan: f.Plan, Finding: saved})
 }
 
 // writeOverview writes the page of a hunt that has passed, and returns the line that names it.
@@ -100,7 +100,7 @@ func (h *goTest) reportRun() {
 	refuse(h.t, "report", err)
 	refuse(h.t, "report", hunt.MakeOut(root))
 	dir := filepath.Join(root, fileStem(h.t.Name())+hunt.FileName("-seed-"+o.Seed))
-	again := h.replayCommand(filepath.Join(dir, hunt.PlanFile))
+	again := h.replayCommand(h.scenario, filepath.Join(dir, hunt.PlanFile))
 	refuse(h.t, "report", reportdir.Run(dir, h.scenario, o, again.String()))
 	printable.Fprintf(os.Stdout, "zootest: %s, seed %s, the whole run:\n", h.t.Name(), o.Seed)
 	listReport(os.Stdout, dir, true)
@@ -114,25 +114,22 @@ func (h *goTest) reportRun() {
 
 func (h *goTest) trialToReport() trial.Trial {
 	h.t.Helper()
-	q := trial.New(h.scenario.Name, trial.Source{}, trial.History|trial.CallSites)
-	if h.hasPlan() {
-		q.Plan = h.planToLookAt().JSON()
-		return q
-	}
-	q.Plan = h.planOfSeed().JSON()
-	return q
+	plan := h.planToLookAt() // which may change the form
+	return trial.ProfileOf(h.scenario).Trial(trial.Direct, plan, trial.History|trial.CallSites)
 }
 
 // planOfSeed returns the plan of the run that stands for -zoobreak.seed in a hunt: the one that fails, or else the first.
+// The test takes the form of that run.
 func (h *goTest) planOfSeed() *scenarios.Plan {
 	h.t.Helper()
 	seed, err := scenarios.ParseSeed(*seedFlag)
 	refuse(h.t, "seed", err)
-	c := &hunt.Config{Pool: h.pool, Accept: h.test.Patterns(), Wanted: string(h.test.Expect)}
+	c := &hunt.Config{Pool: h.pool, Accept: h.test.Patterns(), Wanted: string(h.test.Expect), Second: h.second}
 	run, err := c.RunSeed(h.scenario, trial.New(h.scenario.Name, trial.Source{Seed: seed, Schedule: schedule(h.t)}, 0))
 	if err == nil && run.Plan == nil {
 		run.Plan, err = h.scenario.DrawSeed(seed)
 	}
 	refuse(h.t, "seed", err)
+	h.use(run.Scenario)
 	return run.Plan
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
@@ -90,6 +91,7 @@ type blueprint struct {
 	rebuild  func(settings.Settings) (*scenarios.Scenario, error) // in another shape; nil for a custom scenario
 	facts    settings.Needs
 	options  []Option
+	asked    settings.Settings // by the fields of a World, with the faults that this form lacks
 	// asProcesses returns the same test with the setting processes. It is nil if this one has that, or cannot.
 	asProcesses func() (blueprint, error)
 }
@@ -146,7 +148,7 @@ func (h *goTest) apply(x settings.Resolved) error {
 	return h.scenario.OnApache()
 }
 
-// admitSettings fails the test if its settings contradict each other, and warns of those that have no effect.
+// admitSettings fails the test if its settings contradict each other.
 func (h *goTest) admitSettings() {
 	h.t.Helper()
 	if h.settings.NoFaults && h.settings.Strategy != "" {
@@ -156,7 +158,12 @@ func (h *goTest) admitSettings() {
 		text, _ := json.Marshal(h.settings.Texts()) // strings always encode
 		h.t.Logf("Settings: %s", text)
 	}
-	for _, w := range h.settings.Warnings {
+}
+
+// warnOfSettings names those that have no effect in any form that runs.
+func (h *goTest) warnOfSettings() {
+	h.t.Helper()
+	for _, w := range (&hunt.Config{Scenarios: h.test.Scenarios, Second: h.second}).Strongest()[0].Settings.Warnings {
 		h.warn(reports.Warning{Warning: w})
 	}
 	h.warnOfLostTierB()

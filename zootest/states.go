@@ -19,12 +19,9 @@ import (
 func (h *goTest) tellKept(ctx context.Context, into string) {
 	h.t.Helper()
 	for _, file := range savedPlans(h.t.Name()) {
-		if h.needsProcesses(file) {
-			h.next = &secondHunt{asProcesses: true}
-			continue
-		}
-		if h.second != nil && !isOfProcesses(file) { // the first hunt has told of it
-			continue
+		if r, err := hunt.LoadRepro(file); err == nil { // stateOf reports the error
+			h.use(h.together)
+			h.use(h.formOf(r))
 		}
 		k, err := h.stateOf(ctx, file)
 		if err != nil {

@@ -46,7 +46,7 @@ func (h *goTest) printsPlans() bool { return h.inFull() || reportdir.MayBeLost()
 // tellFailure fails the test, and tells people and machines why. What is expected is only told.
 func (h *goTest) tellFailure(f hunt.Found, plan string) reports.Finding {
 	h.t.Helper()
-	f.Command = h.replayCommand(plan).String()
+	f.Command = h.replayCommand(f.Scenario, plan).String()
 	var files strings.Builder
 	unwritten := h.writeReport(&files, f)
 	report := f.Report(f.Command)
@@ -56,7 +56,7 @@ func (h *goTest) tellFailure(f hunt.Found, plan string) reports.Finding {
 	if long {
 		line = fmt.Sprintf("too long (%d bytes); keep the file", len(line))
 	} else {
-		report.Command += "\n# or, without any file:\n" + h.replayCommand(line).String() // a build server does not keep what a test has saved
+		report.Command += "\n# or, without any file:\n" + h.replayCommand(f.Scenario, line).String() // a build server does not keep what a test has saved
 	}
 	if h.printsPlans() && line != plan {
 		printable.Fprintf(&b, "  In one line:   %s\n", line)
@@ -68,7 +68,7 @@ func (h *goTest) tellFailure(f hunt.Found, plan string) reports.Finding {
 	at := h.placeOf(report)
 	h.logAt(at, b.String())
 	h.attributes(map[string]string{
-		"seed": f.Plan.Seed, "tier": h.scenario.Tier(), "digest": f.Outcome.Digest, "signature": f.Finding.Signature,
+		"seed": f.Plan.Seed, "tier": f.Scenario.Tier(), "digest": f.Outcome.Digest, "signature": f.Finding.Signature,
 		"file": at.file, "line": strconv.Itoa(at.line),
 	})
 	h.failWith(report, b.String())
@@ -87,7 +87,7 @@ func (h *goTest) failWith(report reports.Finding, text string) {
 // entryOfList is tellFailure for a later bug of a list, whose timeline is only in its report.
 func (h *goTest) entryOfList(f hunt.Found, plan string) reports.Finding {
 	h.t.Helper()
-	f.Command = h.replayCommand(plan).String()
+	f.Command = h.replayCommand(f.Scenario, plan).String()
 	if err := h.writeReport(io.Discard, f); err != nil {
 		h.t.Errorf("zootest: the report could not be written: %v", err)
 	}
@@ -212,7 +212,7 @@ func (h *goTest) tellBeside(f hunt.Found) {
 	}
 	if h.printsPlans() {
 		line, _ := repro(f).Line()
-		text = printable.Sprintf("Also found: %s: %s\n  To reproduce:  %s", label, f.Finding.Message, h.replayCommand(line))
+		text = printable.Sprintf("Also found: %s: %s\n  To reproduce:  %s", label, f.Finding.Message, h.replayCommand(f.Scenario, line))
 	}
 	h.t.Log(text)
 	if h.test.Fails(f.Finding) {

@@ -57,12 +57,6 @@ func (h *goTest) warnOfFile() {
 	}
 }
 
-// warnOfStockRuntime is an Option.
-func warnOfStockRuntime(h *goTest) {
-	const text = "Pauses, Kills, Clocks and Slowness are left out under plain go test: run this test with zoobreak test to get them for your clients, or with the setting processes"
-	h.warnOfLostMode("faults of clients", text)
-}
-
 // warnOfLostTierB reports that zoobreak test has fallen back to the stock runtime, if that matters to this test.
 func (h *goTest) warnOfLostTierB() {
 	var w history.Warning

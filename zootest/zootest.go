@@ -8,12 +8,14 @@ import (
 	"os/signal"
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
+	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
@@ -31,7 +33,7 @@ import (
 type Process = guest.Process
 
 // Shared returns the T that all programs of a run share, initially zero, such as the table of a mock database. Access it
-// only inside p.Query and p.Effect. With the setting processes it fails the test.
+// only inside p.Query and p.Effect. It keeps all clients in one process, and fails a test that has the setting processes.
 func Shared[T any](p *Process) *T { return guest.Shared[T](p) }
 
 // World is the shape of the simulated world. Zero fields take the default.
@@ -53,7 +55,7 @@ type World struct {
 	Moves    bool // servers restart at new addresses under the same names; the program must connect by name
 	DataLoss bool // the ensemble comes back empty, or from an old backup; locks are excused until the clients have recovered
 
-	// These need tier B, or the setting processes.
+	// Under plain go test these need clients that can be processes. Strong seeds have pauses and kills in any case.
 	Pauses   bool // processes are also paused, as by a long garbage collection
 	Kills    bool // they are also killed or lose power, and the program is run again: see p.Life
 	Clocks   bool // their clocks also run fast or slow, freeze, and jump
@@ -91,10 +93,8 @@ func (w World) blueprint(t *testing.T, program func(p *Process), options []Optio
 	b = blueprint{facts: settings.OneProgram | settings.GoProgram, options: withProgram(options, program)}
 	if !asProcesses {
 		original := w
+		b.asked = w.settings(true)
 		b.asProcesses = func() (blueprint, error) { return original.blueprintOfProcesses(t, program, options) }
-	}
-	if hurtsClients := w.Pauses || w.Kills || w.Clocks || w.Slowness; hurtsClients && !guest.Exact && !asProcesses {
-		b.options = append(b.options, warnOfStockRuntime, func(h *goTest) { h.killsLeftOut = w.Kills })
 	}
 	b.rebuild = func(x settings.Settings) (*scenarios.Scenario, error) {
 		t.Helper()
@@ -123,6 +123,8 @@ func (w World) orDefault() World {
 // Hunt runs the program on every client of the world, once for each seed. The seeds are fixed, so that a commit has one
 // verdict: 200 of them, or 20 under -short, unless flags choose others. Plans saved under testdata/zoobreak run first. The
 // test fails at the first failure, which is shrunk and replayed.
+//
+// A first run without faults decides whether the clients share a process, are processes, or both: see the package's overview.
 //
 // The program must return soon after p.Running() becomes false. That happens when all faults are over and its declarations
 // (see Process.View) have had time to become true. A hang, a busy loop, a leak, lost credentials and a client that never
@@ -159,50 +161,62 @@ func (b blueprint) hunt(t *testing.T) {
 	refuseLostInputs(t)
 	adoptVariables()
 	b.withOptions(t, b.scenario) // an invalid option fails here, at the caller's line
-	h := b.prepare(t, nil)
+	h := b.prepare(t)
 	if os.Getenv(worker.Env) != "" {
 		h.watchRecords()
 		h.shareAcceptances()
-		serve(t, h.scenario)
+		serve(t, b, h.scenario)
 	}
 	onlyOnce(t)
 	dependOnVariables()
-	h.carryOut()
-	if h.next != nil {
-		b.prepare(t, h.next).carryOut()
+	h.carryOut(b)
+	if h.isRefused {
+		again := b.prepare(t, processesEntry(false))
+		again.flags = []string{"-zoobreak." + processesSetting + "=false"}
+		again.carryOut(b)
 	}
 }
 
-// prepare returns the hunt with its settings. Second is nil for the first hunt of a test.
-func (b blueprint) prepare(t *testing.T, second *secondHunt) (h *goTest) {
+// prepare returns the hunt with its settings. The entries override all others.
+func (b blueprint) prepare(t *testing.T, entries ...settings.Entry) *goTest {
 	t.Helper()
-	err := settings.Request{From: settings.GoTest, Entries: append(sharedEntries(), second.entries()...)}.Fit(func(r settings.Request) (err error) {
-		h, err = b.configured(t, r)
-		return err
-	})
+	h, err := b.fitted(t, entries...)
 	if err != nil {
 		t.Fatalf("zootest: %s", printable.Line(err.Error()))
 	}
-	h.caller, h.second = userLine(), second
+	h.caller = userLine()
 	return h
 }
 
-func (h *goTest) carryOut() {
+func (b blueprint) fitted(t *testing.T, entries ...settings.Entry) (h *goTest, err error) {
+	t.Helper()
+	err = settings.Request{From: settings.GoTest, Entries: append(sharedEntries(), entries...)}.Fit(func(r settings.Request) (err error) {
+		h, err = b.configured(t, r)
+		return err
+	})
+	return h, err
+}
+
+func (h *goTest) carryOut(b blueprint) {
 	h.t.Helper()
 	h.admit()
 	h.warnOfFile()
-	h.warnIfUnreadable()
 	turn.Lock()
 	defer turn.Unlock()
-	h.pool = newPool(cmp.Or(h.settings.Workers, runtime.NumCPU()), h.logInputs(h.logRaces(command(h.t.Name(), h.second.flags()...))))
+	workers := h.logInputs(h.logRaces(command(h.t.Name(), h.flags...)))
+	h.pool = newPool(cmp.Or(h.settings.Workers, runtime.NumCPU()), workers)
 	defer h.pool.Close()
 	report := h.wantsReport()
+	ctx, cancel := h.beforeDeadline()
+	defer cancel()
 	h.completeTest()
-	h.run()
-	if report && h.next == nil {
+	h.chooseWay(ctx, b, workers)
+	h.warnOfSettings()
+	h.warnIfUnreadable()
+	h.run(ctx)
+	if report && !h.isRefused {
 		h.reportRun()
 	}
-	h.demandSetting()
 }
 
 // hunting has the tests that have called Hunt, and have not ended.
@@ -236,7 +250,7 @@ func (w World) scenario(name string, program func(p *Process), asProcesses bool)
 }
 
 // serve is this test as a worker; it does not return.
-func serve(t *testing.T, s *scenarios.Scenario) {
+func serve(t *testing.T, b blueprint, s *scenarios.Scenario) {
 	signal.Ignore(os.Interrupt) // who has started it winds down, and ends it then
 	if err := enterHuntDir(); err != nil {
 		t.Fatal("zootest: ", err)
@@ -245,9 +259,24 @@ func serve(t *testing.T, s *scenarios.Scenario) {
 		t.FailNow()
 	}
 	a := watch(t)
-	s.GuestChecks.Failed, s.AtEnd = a.poll, append(slices.Clip(s.AtEnd), a.warnOfPrograms)
+	watched := func(s *scenarios.Scenario) *scenarios.Scenario {
+		s.GuestChecks.Failed, s.AtEnd = a.poll, append(slices.Clip(s.AtEnd), a.warnOfPrograms)
+		return s
+	}
+	s = watched(s)
 	takeDropped()
-	err := worker.ServeMonitored(worker.InFile(), worker.OutFile(), func(string) (*scenarios.Scenario, error) { return s, nil }, a.monitor)
+	find := func(key string) (*scenarios.Scenario, error) {
+		if !strings.HasSuffix(key, trial.SecondForm) {
+			return s, nil
+		}
+		second, err := b.secondForm(t)
+		if err != nil {
+			return nil, err
+		}
+		a.takeLog() // what building it has logged belongs to no run
+		return watched(second), nil
+	}
+	err := worker.ServeMonitored(worker.InFile(), worker.OutFile(), find, a.monitor)
 	if err != nil {
 		t.Log(err)
 		os.Exit(1)
@@ -276,11 +305,10 @@ type goTest struct {
 	entries         []settings.Entry // given to Setting
 	faultsOffByFlag bool             // the test itself asks for faults
 
-	second *secondHunt // that this one is, or nil
-	next   *secondHunt // that must follow this one, or nil
-
-	program      func(*Process) // of a World; otherwise nil
-	killsLeftOut bool           // the World asks for kills, which the stock runtime lacks
+	program func(*Process) // of a World; otherwise nil
+	way
+	isRefused bool     // see takeBackProcesses
+	flags     []string // that workers and printed commands get after those that were typed
 }
 
 // admit fails the test if what is asked for cannot be.
@@ -297,17 +325,13 @@ func (h *goTest) admit() {
 	demandExact(h.t, h.scenario)
 }
 
-func (h *goTest) run() {
+func (h *goTest) run(ctx context.Context) {
 	h.t.Helper()
-	ctx, cancel := h.beforeDeadline()
-	defer cancel()
 	switch told := os.Getenv(hunt.PlansEnv); {
 	case ctx.Err() != nil:
 		h.t.Fatalf("zootest: nothing was run: %s", noTime())
 	case interrupted.Load():
 		h.t.Fatal("zootest: nothing was run: interrupted")
-	case h.isGivenPlanOfProcesses():
-		h.next = &secondHunt{asProcesses: true}
 	case inlineFor(h.t.Name()) != nil:
 		h.runInline(ctx, inlineFor(h.t.Name()))
 	case *breakFlag != "":

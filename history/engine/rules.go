@@ -91,6 +91,7 @@ type Rules struct {
 	// The clients of a Go test that are processes.
 	GoClientsLoseFiles  bool // each incarnation has new temporary directories, and a power loss empties /tmp
 	GoSetupUnchecked    bool // a failure before Hunt is ignored, and an exit with 0 before it is a crash like any other
+	GoLoopsUnnoticed    bool // a goroutine that spins does not end the run
 	GoClientsExpand     bool // ${NAME} in their arguments and variables is replaced, as in a scenario file
 	GoClientsNeedNonPIE bool // the runtime of a position-independent test binary is not read
 

@@ -85,6 +85,7 @@ func For(engine int) Rules {
 
 		GoClientsLoseFiles:  until(13),
 		GoSetupUnchecked:    until(13),
+		GoLoopsUnnoticed:    until(13),
 		GoClientsExpand:     until(13),
 		GoClientsNeedNonPIE: until(13),
 

@@ -31,8 +31,6 @@ type Finding struct {
 	hunt.Found
 	File string // that keeps its plan; empty if it is unconfirmed, or could not be saved
 	Err  error  // of keeping it
-
-	isNew bool // this hunt has made the file
 }
 
 func (t *Test) policy() verdict.GoTest {
@@ -169,7 +167,7 @@ func (r *Result) keepFindings(ctx context.Context, found []hunt.Found) {
 		case f.Unconfirmed(): // as a regression test it would pass, and so claim that the bug is fixed
 			x.Notes = append(x.Notes, "The plan was not saved: no new process showed the failure again.")
 		default:
-			x.File, x.isNew, x.Err = r.keep(ctx, r.Seeds.Config.Pool, f, r.Seeds.drafts[signature])
+			x.File, x.Err = r.Keep(ctx, r.Seeds.Config.Pool, f, r.Seeds.drafts[signature])
 			delete(r.Seeds.drafts, signature)
 		}
 		r.Findings = append(r.Findings, x)

@@ -15,22 +15,16 @@ import (
 // Keep saves the plan of a finding beside those that are there, in place of its draft if it has one. It measures the neighbors
 // afterwards, so that the plan outlives a test that is killed meanwhile. There is no file if the plan could not be saved.
 func (t *Test) Keep(ctx context.Context, pool *worker.Pool, f hunt.Found, draft string) (file string, err error) {
-	file, _, err = t.keep(ctx, pool, f, draft)
-	return file, err
-}
-
-// keep is Keep, and says whether it has made the file.
-func (t *Test) keep(ctx context.Context, pool *worker.Pool, f hunt.Found, draft string) (file string, isNew bool, err error) {
 	r := t.WithOriginal(f)
 	remove(draft)
-	file, isNew, err = t.write(r, f)
+	file, isNew, err := t.write(r, f)
 	switch {
 	case err != nil:
-		return "", false, err
+		return "", err
 	case !isNew || t.Expects(f.Finding): // a test that expects a finding hunts for it
-		return file, isNew, nil
+		return file, nil
 	}
-	return file, true, t.Rewrite(ctx, pool, file, r, f)
+	return file, t.Rewrite(ctx, pool, file, r, f)
 }
 
 // Rewrite replaces a file with a plan and the rate of its neighbors.
@@ -69,15 +63,5 @@ func remove(draft string) {
 	if draft != "" {
 		defer ownfiles.KeepTime(filepath.Dir(draft))()
 		os.Remove(draft) // one that stays is only a larger plan
-	}
-}
-
-// Discard removes the plans that were kept of the seeds' findings, because those have turned out to mean nothing.
-// A plan that was there before the hunt is the user's, and stays.
-func (r *Result) Discard() {
-	for _, f := range r.Findings {
-		if f.isNew {
-			remove(f.File)
-		}
 	}
 }

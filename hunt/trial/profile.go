@@ -43,10 +43,21 @@ func (p Profile) Trial(purpose Purpose, plan *scenarios.Plan, keep Evidence) Tri
 	return Trial{Purpose: purpose, Of: p, Source: Source{Plan: plan.Compact()}, Keep: keep}
 }
 
-// MarshalText gives only the name, by which a worker finds the scenario itself.
-func (p Profile) MarshalText() ([]byte, error) { return []byte(p.Name), nil }
+// SecondForm ends the key of such a scenario. The name of a Go test has no blank.
+const SecondForm = " as processes"
 
-// UnmarshalText reads the name.
+// Key is the name, unless that is shared with another form of the scenario. Workers, audits and caches know a scenario by it.
+func (p Profile) Key() string {
+	if p.Scenario != nil && p.Scenario.IsSecondForm {
+		return p.Name + SecondForm
+	}
+	return p.Name
+}
+
+// MarshalText gives only the key, by which a worker finds the scenario itself.
+func (p Profile) MarshalText() ([]byte, error) { return []byte(p.Key()), nil }
+
+// UnmarshalText reads the key as the name.
 func (p *Profile) UnmarshalText(name []byte) error {
 	*p = Profile{Name: string(name)}
 	return nil

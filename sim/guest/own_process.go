@@ -38,8 +38,8 @@ type Started struct {
 }
 
 // StartOwn runs a program as the client that the greeting describes. Ended is called when the program has, before the simulator knows.
-// Ops is the one value that Shared can return.
-func StartOwn(link *goclient.Link, g goclient.Greeting, ops any, program func(*Process), ended func()) Started {
+// Ops is the one value that Shared can return. Each value from busy starts a search for a goroutine that spins.
+func StartOwn(link *goclient.Link, g goclient.Greeting, ops any, program func(*Process), ended func(), busy <-chan struct{}) Started {
 	o := &ownProcess{Greeting: g, link: link, ops: ops}
 	p := &Process{own: o, spec: Spec{Index: g.Index, Name: g.Name}}
 	p.ctx, p.cancel = context.WithCancel(context.Background())
@@ -49,6 +49,11 @@ func StartOwn(link *goclient.Link, g goclient.Greeting, ops any, program func(*P
 	//lint:ignore SA1019 The runs of a snapshot would otherwise share all that libraries draw, such as the order of the servers.
 	mrand.Seed(int64(g.Seed.Of("math/rand").Uint64()))
 	go o.followPeriods()
+	go func() {
+		for range busy {
+			o.lookForLoop()
+		}
+	}()
 	o.firstID = newGoroutineID()
 	go o.run(p, program, ended)
 	return Started{p.cancel, func() *goclient.Census { return o.census(p) }}
@@ -101,6 +106,29 @@ func (o *ownProcess) census(p *Process) *goclient.Census {
 		answer.Groups = append(answer.Groups, f.Guest.Group)
 	}
 	return answer
+}
+
+// A goroutine spins if it is ready to run in each of so many samples, which take 10s. The odd interval keeps them out of step with
+// the program's timers.
+const spinSamples, spinInterval = 20, 500*time.Millisecond + 7919*time.Nanosecond
+
+// lookForLoop tells the simulator if a goroutine of the program spins. It returns at once if none is ready to run.
+func (o *ownProcess) lookForLoop() {
+	var samples [][]goroutine
+	for range spinSamples {
+		samples = append(samples, slices.DeleteFunc(allGoroutines(), func(g goroutine) bool { return g.id <= o.firstID || !spins(g) }))
+		if len(lasting(samples)) == 0 {
+			return
+		}
+		time.Sleep(spinInterval)
+	}
+	var stacks [][]frame
+	for _, g := range spinner(samples) {
+		stacks = append(stacks, g.frames)
+	}
+	if len(stacks) == spinSamples {
+		o.link.Tell(goclient.Message{Spins: loopIn(stacks)})
+	}
 }
 
 const withoutSharedMemory = "keep that state in a p.Counter, a p.FencedCounter or a znode, or run this test without the setting processes"

@@ -78,7 +78,7 @@ func (l *Lab) count(t trial.Trial, x trial.Result) {
 		l.activity.FirstEnded = time.Now()
 	}
 	why := x.Unshared
-	if isolation := l.auditOf(t.Of.Name).isolation; isolation != nil && ofProcesses(x.Outcome) {
+	if isolation := l.auditOf(t.Of.Key()).isolation; isolation != nil && ofProcesses(x.Outcome) {
 		why = isolation.Reason
 	} else if x.Snapshot.Why != "" && x.Snapshot.Why != tape.NoneYet {
 		why = x.Snapshot.Why

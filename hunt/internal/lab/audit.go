@@ -83,7 +83,7 @@ func sampled(n int, o *outcome.Outcome) bool {
 func (r *Runner) due(t trial.Trial, o *outcome.Outcome) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	a := r.auditOf(t.Of.Name)
+	a := r.auditOf(t.Of.Key())
 	switch {
 	case !r.Audits():
 		return false
@@ -129,7 +129,7 @@ func (r *Runner) auditAs(t trial.Trial, reused *outcome.Outcome) (trial.Result, 
 
 // compare isolates the scenario if the two outcomes differ. A third run shows whether reuse is the cause.
 func (r *Runner) compare(t trial.Trial, reused, fresh *outcome.Outcome) error {
-	if r.Isolation(t.Of.Name) != nil {
+	if r.Isolation(t.Of.Key()) != nil {
 		return nil
 	}
 	if err := properties.StateBetween(reused, fresh); err != nil && ofProcesses(reused) {
@@ -137,7 +137,7 @@ func (r *Runner) compare(t trial.Trial, reused, fresh *outcome.Outcome) error {
 	}
 	differs := difference(reused, fresh)
 	if differs == "" {
-		r.passed(t.Of.Name, signatures(reused))
+		r.passed(t.Of.Key(), signatures(reused))
 		return nil
 	}
 	again, err := r.Run(t.For(trial.Audit))
@@ -154,7 +154,7 @@ func (r *Runner) compare(t trial.Trial, reused, fresh *outcome.Outcome) error {
 			err = r.reportDivergence(t, fresh, again.Outcome)
 		}
 	}
-	r.isolate(t.Of.Name, reason, ofProcesses(reused) && Agree(fresh, again.Outcome))
+	r.isolate(t.Of.Key(), reason, ofProcesses(reused) && Agree(fresh, again.Outcome))
 	return err
 }
 

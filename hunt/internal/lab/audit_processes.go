@@ -59,7 +59,7 @@ func (r *Runner) auditProcesses(t trial.Trial, a trial.Result) (trial.Result, er
 // that makes the snapshot, unless a hunt will audit that.
 func auditSaved(r *Runner, m made) (trial.Result, error) {
 	x := m.Result
-	if m.Purpose != trial.Saved || m.Fresh || m.Startup() == (tape.Key{}) || r.Isolation(m.Of.Name) != nil {
+	if m.Purpose != trial.Saved || m.Fresh || m.Startup() == (tape.Key{}) || r.Isolation(m.Of.Key()) != nil {
 		return x, nil
 	}
 	isCovered := x.Snapshot.Restored || x.Snapshot.Checkpoint || m.Keep.Has(trial.BeforeHunt)
@@ -76,7 +76,7 @@ func auditSaved(r *Runner, m made) (trial.Result, error) {
 func (r *Runner) processesDue(t trial.Trial, o *outcome.Outcome) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	a := r.auditOf(t.Of.Name)
+	a := r.auditOf(t.Of.Key())
 	switch {
 	case !r.Audits():
 		return false
@@ -114,7 +114,7 @@ func (r *Runner) stopDue(t trial.Trial, x trial.Result) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return t.Keep.Has(trial.Sample) && r.Audits() && len(x.Startups) > 0 && stoppedShort(x.Outcome) &&
-		(!r.auditOf(t.Of.Name).stopsAfresh || isStuck(x.Outcome))
+		(!r.auditOf(t.Of.Key()).stopsAfresh || isStuck(x.Outcome))
 }
 
 // auditStop is Audit for a run that has stopped short. If it does so again, the digests may differ: memory is sampled in real time.
@@ -128,7 +128,7 @@ func (r *Runner) auditStop(t trial.Trial, restored *outcome.Outcome) (trial.Resu
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.auditOf(t.Of.Name).stopsAfresh = true
+	r.auditOf(t.Of.Key()).stopsAfresh = true
 	return fresh, nil
 }
 

@@ -23,6 +23,6 @@ func (r *Runner) auditReading(t trial.Trial, restored *outcome.Outcome) (_ trial
 	if err != nil || read.Outcome.Digest != restored.Digest || !Agree(restored, read.Outcome) {
 		return trial.Result{}, false // the ordinary audit meets the same error
 	}
-	r.passed(t.Of.Name, signatures(restored))
+	r.passed(t.Of.Key(), signatures(restored))
 	return read, true
 }

@@ -19,7 +19,7 @@ func repeated(n int) bool { return n <= 3 || n%50 == 0 }
 
 // repeat runs a trial of a hunt again, if that is due, and reports a difference. First is its outcome on a new worker.
 func (r *Runner) repeat(t trial.Trial, first *outcome.Outcome) error {
-	if !t.Keep.Has(trial.Sample) || !first.Exact || first.Tier == "exact" || !r.repeatDue(t.Of.Name) {
+	if !t.Keep.Has(trial.Sample) || !first.Exact || first.Tier == "exact" || !r.repeatDue(t.Of.Key()) {
 		return nil
 	}
 	second, err := r.Run(t.For(trial.Audit))
@@ -40,7 +40,7 @@ func (r *Runner) repeatDue(scenario string) bool {
 // reportDivergence says where two runs of a trial in new processes differ, once for each scenario.
 func (r *Runner) reportDivergence(t trial.Trial, first, second *outcome.Outcome) error {
 	r.mu.Lock()
-	a := r.auditOf(t.Of.Name)
+	a := r.auditOf(t.Of.Key())
 	skip := a.diverged || r.Aborted() // runs that Abort kills differ too
 	a.diverged = true
 	r.mu.Unlock()

@@ -29,11 +29,11 @@ func (r *Runner) auditTierA(t trial.Trial, reused trial.Result) (trial.Result, e
 		}
 	}
 	if len(suspects) == 0 {
-		r.passed(t.Of.Name, signatures(reused.Outcome))
+		r.passed(t.Of.Key(), signatures(reused.Outcome))
 		return reused, nil
 	}
 	const reason = "a captured or package-level variable keeps its value between runs: seed %s has %s only after another run"
-	r.isolate(t.Of.Name, fmt.Sprintf(reason, reused.Outcome.Seed, listed(suspects)), false)
+	r.isolate(t.Of.Key(), fmt.Sprintf(reason, reused.Outcome.Seed, listed(suspects)), false)
 	return first, nil
 }
 
@@ -44,7 +44,7 @@ func (r *Runner) unauditedSignatures(t trial.Trial, o *outcome.Outcome) []string
 	if !r.Audits() || t.Saved != nil {
 		return nil
 	}
-	a := r.auditOf(t.Of.Name)
+	a := r.auditOf(t.Of.Key())
 	a.unaudited++
 	return slices.DeleteFunc(signatures(o), func(s string) bool { return a.signatures[s] })
 }

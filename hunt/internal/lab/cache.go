@@ -41,7 +41,7 @@ type key struct {
 const changesRun = trial.Sample | trial.FullObservation | trial.ProcessSites
 
 func (r *Runner) keyOf(t trial.Trial) key {
-	k := key{scenario: t.Of.Name, keep: t.Keep & changesRun, mode: t.Mode, isolated: r.Isolation(t.Of.Name) != nil}
+	k := key{scenario: t.Of.Key(), keep: t.Keep & changesRun, mode: t.Mode, isolated: r.Isolation(t.Of.Key()) != nil}
 	k.source = string(t.Plan)
 	if t.Plan == nil { // only the tries of roots are reused, and their run names their plan
 		k.source = fmt.Sprint(t.Try.Run)

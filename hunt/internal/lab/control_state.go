@@ -43,7 +43,7 @@ func controlPanics(r *Runner, m made) (_ trial.Result, err error) {
 		return m.Result, nil
 	}
 	r.mu.Lock()
-	a := r.auditOf(m.Of.Name)
+	a := r.auditOf(m.Of.Key())
 	known := a.secondStart
 	r.mu.Unlock()
 	if known == nil {

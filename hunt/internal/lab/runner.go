@@ -94,7 +94,7 @@ func (r *Runner) perform(t trial.Trial) (x trial.Result, err error) {
 		}
 		t.Plan, t.Try, t.Bugs = plan.Compact(), nil, nil
 	}
-	run := made{Trial: t, isolated: r.Isolation(t.Of.Name) != nil}
+	run := made{Trial: t, isolated: r.Isolation(t.Of.Key()) != nil}
 	run.Result, err = r.send(t, run.isolated)
 	for _, f := range followUps {
 		if err == nil && t.Purpose.Follow <= f.level {

@@ -106,6 +106,8 @@ func (g *goClient) Hears(line string) bool {
 		g.guest.Record(record.Returned{})
 	case m.Panicked != "":
 		g.d.fail(&guest.PanicError{Process: g.greeting.Name, Stack: m.Panicked})
+	case m.Spins != nil && !g.d.plan.Rules.GoLoopsUnnoticed:
+		g.d.fail(&guest.StuckError{Loop: &guest.Loop{Client: g.greeting.Index, Stack: m.Spins}, Report: "a goroutine spins without blocking"})
 	case m.Failed != nil:
 		g.noteFailure(m.Failed)
 	case m.Raced != "":

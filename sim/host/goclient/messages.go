@@ -30,6 +30,8 @@ type Message struct {
 
 	Variables []string `json:",omitempty"` // its program has set them, and they may be secrets; each is NAME=VALUE
 
+	Spins []history.Site `json:",omitempty"` // the stack of a goroutine that loops without blocking
+
 	Warning *history.Warning    `json:",omitempty"`
 	Refused *history.SetupError `json:",omitempty"` // the test cannot run so
 

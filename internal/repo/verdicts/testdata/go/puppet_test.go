@@ -37,6 +37,7 @@ func options(s verdicts.Script) (all []zootest.Option) {
 		}
 	}
 	add(asProcesses, zootest.Setting("processes", "true"))
+	add(!asProcesses, zootest.Setting("processes", "false")) // the witness would also see the first runs, which are never reported
 	add(asProcesses, zootest.Accept("variable-not-shared", "only a puppet itself reads its lives"))
 	add(s.Has("thorough"), zootest.Thorough())
 	add(s.Has("threads"), zootest.SlowThreads())
