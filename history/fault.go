@@ -48,6 +48,9 @@ const ActionPrefix = "action."
 // Is reports whether the fault is of one of the kinds. It is false for a nil Fault.
 func (f *Fault) Is(kinds ...string) bool { return f != nil && slices.Contains(kinds, f.Kind) }
 
+// IsGraceful reports whether the fault is a graceful restart.
+func (f *Fault) IsGraceful() bool { return f.Is("graceful", "upgrade", "rollback") }
+
 // AffectsClock reports whether the fault changes what a clock shows.
 func (f *Fault) AffectsClock() bool {
 	return f.Is("clockrate", "clockfreeze", "clockstep", "clockjump")

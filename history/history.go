@@ -160,12 +160,13 @@ type Fact struct {
 	Code   wire.Code   `json:"code,omitempty"`
 	Millis int64       `json:"millis,omitempty"`
 
-	Path  wire.Path  `json:"path,omitempty"` // an ephemeral node; Applied: the container or TTL node that a server removed
-	Role  ServerRole `json:"role,omitempty"`
-	Cause Cause      `json:"cause,omitempty"`
-	Fault *Fault     `json:"fault,omitempty"`
-	Hosts *Hosts     `json:"hosts,omitempty"`
-	Guest *Guest     `json:"guest,omitempty"`
+	Path    wire.Path  `json:"path,omitempty"` // an ephemeral node; Applied: the container or TTL node that a server removed
+	Role    ServerRole `json:"role,omitempty"`
+	Cause   Cause      `json:"cause,omitempty"`
+	Version Version    `json:"version,omitempty"` // of a VersionStarted fact
+	Fault   *Fault     `json:"fault,omitempty"`
+	Hosts   *Hosts     `json:"hosts,omitempty"`
+	Guest   *Guest     `json:"guest,omitempty"`
 
 	Service *ServiceEvent `json:"service,omitempty"` // of a ServiceActed fact
 	Disk    *Disk         `json:"disk,omitempty"`

@@ -40,12 +40,13 @@ type Cause string
 
 // The causes.
 const (
-	Killed    Cause = "killed"     // Stopped, ClientStopped
-	PowerLost Cause = "lost power" // Stopped, ClientStopped
-	Exited    Cause = "exited"     // Stopped: the program of a guest server returned
-	BitRot    Cause = "rot"        // Damaged
-	Wiped     Cause = "wipe"       // Damaged
-	Recovered Cause = "recovered"  // Restored: the server read the state from its own disk at startup
+	Killed     Cause = "killed"      // Stopped, ClientStopped
+	PowerLost  Cause = "lost power"  // Stopped, ClientStopped
+	Exited     Cause = "exited"      // Stopped: the program of a guest server returned
+	Terminated Cause = "stop signal" // Stopped, ClientStopped: it has exited in a graceful restart
+	BitRot     Cause = "rot"         // Damaged
+	Wiped      Cause = "wipe"        // Damaged
+	Recovered  Cause = "recovered"   // Restored: the server read the state from its own disk at startup
 )
 
 // Hosts lists the servers and clients that a fact is about, by number.

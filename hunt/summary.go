@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/faults/races"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
@@ -83,6 +84,7 @@ type Summary struct {
 	Warnings []reports.Warning `json:"warnings,omitempty"`
 
 	asked      map[string]outcome.Totals // the part of Faults that the user has asked for
+	deploys    int                       // seeds that had an upgrade
 	conclusive int                       // runs that say something about the program
 	failures   []Sight                   // the distinct findings that are not accepted
 	scenarios  []*scenarioTally          // in the order of the hunt
@@ -142,6 +144,9 @@ func (s *Summary) count(x Run) {
 	s.Recipes = declared.Sum(s.Recipes, x.Recipes)
 	addUp(s.Examined, x.Examined)
 	s.countFaults(x)
+	if x.PatternFaults[patterns.Upgrade].Armed > 0 {
+		s.deploys++
+	}
 }
 
 // add counts a run. A finding of an accepted rule is counted as such, and does not fail it.
@@ -280,6 +285,7 @@ func (s *Summary) NeverReached() (names []string) {
 // conclude adds what can be said only of all runs together.
 func (s *Summary) conclude() {
 	s.warnOfUnjudged()
+	s.warnOfUntestedUpgrades()
 	s.markRare()
 	if s.Findings == 0 && s.Unknown < s.Runs {
 		s.Scope = reports.ScopeOf(s.Endings, s.Declared, s.Examined).WithTransactions(s.Threats)

@@ -13,6 +13,9 @@ import (
 var effects = map[string]string{
 	"kill":        "WHO is killed",
 	"restart":     "WHO is killed and restarts at once",
+	"graceful":    "WHO is told to stop, and restarts",
+	"upgrade":     "WHO is told to stop, and restarts as the new version",
+	"rollback":    "WHO is told to stop, and restarts as the previous version",
 	"powerloss":   "WHO loses power and its unsynced data",
 	"pause":       "WHO is paused",
 	"isolate":     "traffic PATHS is blocked",

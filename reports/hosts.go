@@ -14,7 +14,7 @@ func (w wording) named(s Step) Step {
 		s.Who = s.Actor.NameIn(w.log)
 	}
 	s.To = s.Target.NameIn(w.log)
-	return s
+	return w.withVersion(s)
 }
 
 // hostList names processes: "db1, web1 and web2".

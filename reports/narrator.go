@@ -12,16 +12,18 @@ import (
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/traffic/protocol"
 	"github.com/zoobreak/zoobreak/net/capture"
+	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
 
 // setting is the run that a story is set in, and its topic.
 type setting struct {
-	log   *history.Log
-	index *held.Index
-	owner sessionOwners
-	topic topic
+	log      *history.Log
+	index    *held.Index
+	owner    sessionOwners
+	topic    topic
+	versions map[actor.Actor][]*history.Fact // see actor.Versions
 
 	custom      bool     // the service is not ZooKeeper
 	processes   bool     // the guests are real processes
@@ -75,7 +77,7 @@ type narrator struct {
 func settingOf(f Finding) *setting {
 	log := f.Outcome.History
 	log.Upgrade()
-	s := &setting{log: log, index: held.Of(log), owner: Owners(log.Ops), custom: f.Custom()}
+	s := &setting{log: log, index: held.Of(log), owner: Owners(log.Ops), custom: f.Custom(), versions: actor.Versions(log)}
 	if s.custom {
 		s.serverRoles = f.Outcome.Processes.Servers
 	}

@@ -240,6 +240,8 @@ func factText(f *history.Fact, owner sessionOwners) string {
 		return "starts"
 	case history.ClientStopped:
 		return noted("stops", string(f.Cause))
+	case history.VersionStarted:
+		return "begins to run its version"
 	case history.ClientDone:
 		return "finishes its program"
 	case history.Ready:

@@ -117,7 +117,7 @@ func (n *narrator) withDataFaultsFirst(events []event) []event {
 		case f.On.Seq < n.places[0] || !slices.ContainsFunc(processesOf(f.On.Hosts), func(p int) bool { return p < 0 }):
 		case f.Is("powerloss", "wipe", "rot", "redeploy", "restore"):
 			ranks[f.On.Seq], next = next, direct
-		case f.Is("kill", "restart"):
+		case f.Is("kill", "restart"), f.On.Fault.IsGraceful():
 			ranks[f.On.Seq] = major
 		}
 	}

@@ -68,6 +68,9 @@ type Plan struct {
 	// Habits keeps all programs and the background writer running after the faults, until what they do without faults has come back.
 	Habits *habits.Wait `json:"habits,omitempty"`
 
+	// Previous starts the roles that name a previous version on that one. Faults of the kind upgrade start their own.
+	Previous bool `json:"previous,omitempty"`
+
 	// AimsAtZooKeeper is for a scenario with ZooKeeper beside the user's servers. The faults then take the ensemble for the servers,
 	// and all other processes for its clients.
 	AimsAtZooKeeper bool `json:"aims_at_zookeeper,omitempty"`

@@ -59,7 +59,7 @@ func (s *Scenario) newPlan(key rng.Key, seed uint64, engine int) *Plan {
 	p := &Plan{
 		Version: PlanVersion, Scenario: s.Name, Seed: strconv.FormatUint(seed, 10), Noise: noise(key.Of("noise").Uint64()),
 		Servers: s.Servers, Observers: s.Observers, Spares: s.Spares, Clients: s.Clients, Duration: clock.Span(s.Duration), Session: clock.Span(s.Session),
-		Date: s.date(), Faults: []fault.Clause{}, Ops: []workloads.Op{},
+		Date: s.date(), Faults: []fault.Clause{}, Ops: []workloads.Op{}, Previous: s.startsPrevious,
 	}
 	if service := s.service(); service.definesOperations() || service == noService {
 		p.Service = cmp.Or(service.Name, "custom")

@@ -52,6 +52,7 @@ func (d *draft) describe(system *patterns.System) *patterns.System {
 	system.PausesClients = asked.Has(settings.Pauses) && !p.GuestServers
 	system.KillsClients = asked.Has(settings.Kills) && !p.GuestServers
 	system.LostReplies = s.losesReplies()
+	system.Strong, system.Deployed = s.isStrong, d.deployedRoles()
 	if system.Threads || system.Thorough {
 		system.Threaded = d.threadedHosts()
 		system.EndlessStartup = p.hasNoService() && !slices.ContainsFunc(s.Roles, Role.marksItsTest)

@@ -22,7 +22,7 @@ func (s *Scenario) mayHaveHabits() bool {
 // whole system when they end.
 func (b *binding) mayAwaitHabits() bool {
 	p := b.plan
-	if !b.scenario.mayHaveHabits() || p.Beyond || len(p.Lasting) > 0 {
+	if !b.scenario.mayHaveHabits() || p.Beyond || len(p.Lasting) > 0 || p.Previous { // they were learned from the new version
 		return false
 	}
 	lasts := func(c fault.Clause) bool { return c.Kind == fault.QuietEnd || losesData(c) }

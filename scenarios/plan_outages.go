@@ -41,6 +41,9 @@ func (set *CheckerSet) isHarsh(span history.FaultSpan) (long, late bool) {
 	if i < 0 {
 		return false, false
 	}
+	if p.Faults[i].UntilExit { // it keeps a server from its clients for minutes
+		return true, false
+	}
 	required := clock.Span(set.scenario.Settings.LongestOutage)
 	if longest, found := p.longestCut(); found && patterns.OutlastsRetries(p.Faults[i]) {
 		// It keeps its role when shrinking has made it short. Its pattern adds short faults before and after it.

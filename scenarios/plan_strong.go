@@ -49,6 +49,7 @@ func (s *Scenario) addsByDefault(name string) bool {
 // strengthened returns the scenario that draws the plans of strong seeds.
 func (s *Scenario) strengthened() *Scenario {
 	strong := *s
+	strong.isStrong = true
 	strong.Settings.With = slices.Clone(s.Settings.With)
 	for _, mode := range settings.Modes {
 		if s.addsByDefault(mode.Name) {
@@ -72,7 +73,12 @@ func (s *Scenario) forTry(t planner.Try) *Scenario {
 	if t.WithoutKills {
 		spared := *s
 		spared.Settings.Without = append(slices.Clip(s.Settings.Without), settings.Kills)
+		spared.startsOnce = true
 		s = &spared
+	}
+	if t.Pattern == patterns.Upgrade {
+		old := *s
+		old.startsPrevious, s = true, &old
 	}
 	if t.OfRoot {
 		return s.strengthened()
@@ -98,10 +104,10 @@ func RemoveUnaskedPauses(s *Scenario, p *Plan) bool {
 
 // startupOf says which of several start-ups a seed has, from 0. Only the seeds of a pull request have more than that of their
 // root, because later roots bring their own. The first strong seeds share one, and with it the snapshots from which their clients
-// restart. A JVM's start costs as much as many runs.
+// restart. A JVM's start costs as much as many runs. For the same reason, the previous version has only one.
 func (s *Scenario) startupOf(seed uint64) uint64 {
 	const seedsPerStartup, seedsPerJavaStartup = 3, 4
-	varies := s.Settings.Facts&settings.OwnTest != 0 && s.unknownGuests && s.Service != noService
+	varies := !s.startsPrevious && s.Settings.Facts&settings.OwnTest != 0 && s.unknownGuests && s.Service != noService
 	if !varies || seed <= defaults.FirstStrongSeeds || seed > defaults.SeedsPerRoot || s.Settings.Omits(settings.Thorough) && !s.isThorough() {
 		return 0
 	}

@@ -50,6 +50,7 @@ func OutlineOf(s *Scenario, p *Plan) planner.Outline {
 	b := s.bind(p)
 	atClass := func(c fault.Clause) bool { return patterns.IsDrawn(c) && caveats.IsNumbered(c.Request) }
 	atTriggers := b.aimsTriggers() && b.aimWorld().DependsOnPrograms(p.Faults) || slices.ContainsFunc(p.Faults, aimsAtActivity)
+	atTriggers = atTriggers || slices.ContainsFunc(p.Faults, patterns.RestartsClientGracefully)
 	return planner.Outline{
 		Exists: true, AtEnsemble: p.AimsAtZooKeeper, AtClasses: slices.ContainsFunc(p.Faults, atClass),
 		AtRecovery:               slices.ContainsFunc(p.Faults, patterns.AimsAtRecovery),
@@ -91,6 +92,9 @@ func (s *Scenario) drawFirst(t planner.Try) *draft {
 
 func (s *Scenario) drawAlone(t planner.Try) *draft {
 	ofEnsemble, kind := s.Production && s.sharesSeeds(t.Seed), s.systemKind()
+	if patterns.IsDeploy(t.Pattern) {
+		ofEnsemble = ofEnsemble && patterns.DeploysAtEnsemble(t.Seed)
+	}
 	// Most tries have no turn, and it is cheaper to learn that without their plans.
 	sketch := &Plan{Servers: s.Servers, Session: clock.Span(s.Session), GuestServers: kind.guestServers, Engine: Engine}
 	if !s.draft(sketch).systemFor(t.Seed, ofEnsemble).Due(t.Seed, t.Pattern) {

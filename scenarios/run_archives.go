@@ -17,7 +17,13 @@ import (
 // prepareArchives makes the archives that are missing. A run of the training plan shows which classes belong in them.
 // Those decide which system calls a JVM makes, so a stored plan needs the archives of a run with its own engine and time zone.
 func (b *binding) prepareArchives() deployment.Archives {
-	return b.findArchives(func(train func()) { train() })
+	now := func(train func()) { train() }
+	archives := b.findArchives(now)
+	if b.plan.Previous && b.scenario.hasPrevious() {
+		previous := b.general.onPrevious().bind(b.plan).findArchives(now)
+		archives.Previous = &previous
+	}
+	return archives
 }
 
 // LacksArchives reports whether the first run of a hunt has to make class-data archives.

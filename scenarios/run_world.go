@@ -97,6 +97,9 @@ func (r Role) forRunner() resolved.Role {
 		for _, p := range c.Patterns {
 			role.Command.Patterns = append(role.Command.Patterns, resolved.Pattern(p))
 		}
+		if c.Previous != nil {
+			role.Command.Previous = r.onPrevious().forRunner().Command
+		}
 	}
 	return role
 }
@@ -113,7 +116,7 @@ func (b *binding) planForRunner() *resolved.Plan {
 		Seed: p.Seed, Key: p.Noise.First(), Root: p.Root, Servers: p.Servers, Clients: p.Clients, Idle: p.Idle,
 		Duration: time.Duration(p.Duration), Date: p.startDate(), Schedule: p.Schedule, Faults: p.Faults, Lasting: p.lasting(), Ops: p.Ops,
 		Rules: b.rules, Driven: p.Driven, AwaitProgress: p.AwaitProgress, FollowSessions: p.FollowSessions, TCPBackoff: p.Knobs.TCPBackoff,
-		AimsAtZooKeeper: p.AimsAtZooKeeper, Lull: p.Lull, Habits: p.Habits,
+		AimsAtZooKeeper: p.AimsAtZooKeeper, Previous: p.Previous, Lull: p.Lull, Habits: p.Habits,
 	}
 }
 

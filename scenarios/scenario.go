@@ -54,6 +54,8 @@ type Scenario struct {
 
 	added       patterns.Story // the Story as AddStory alone would have made it
 	killsGuests bool           // KillGuests was called
+	// These are set only in the copy that draws a plan: of a strong seed, of a test that cannot start twice, and of an upgrade.
+	isStrong, startsOnce, startsPrevious bool
 
 	Name    string
 	Summary string

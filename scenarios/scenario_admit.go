@@ -62,7 +62,7 @@ func (b *binding) admit() error {
 		return err
 	}
 	for i, c := range p.Faults {
-		if err := cmp.Or(b.admitKind(c), b.admitToClients(c)); err != nil {
+		if err := cmp.Or(b.admitKind(c), b.admitGraceful(c), b.admitToClients(c)); err != nil {
 			return fmt.Errorf("faults[%d]: %w", i, err)
 		}
 	}
@@ -231,7 +231,7 @@ func (b *binding) admitOptional() error {
 		return err
 	}
 	for i, c := range p.Faults {
-		ofDNS := c.Kind == fault.DNSFail || c.Kind == fault.DNSSlow
+		ofDNS, optional := c.Kind == fault.DNSFail || c.Kind == fault.DNSSlow, c.Kind.IsOptional() && !c.Kind.IsGraceful()
 		switch err := b.admitRaces(c); {
 		case err != nil:
 			return fmt.Errorf("faults[%d]: %w", i, err)
@@ -240,11 +240,11 @@ func (b *binding) admitOptional() error {
 		case c.Kind == fault.LostReply && (!p.hasNoService() || c.Who != fault.Client(1)):
 			return fmt.Errorf("faults[%d]: %s: that needs client 1 of an existing test (--no-ensemble); elsewhere use a reset on replying", i, c)
 		case c.Kind == fault.Hold, c.Kind == fault.QuietEnd, c.Kind == fault.SlowThread:
-		case !b.kind.guestClients && (c.Kind.IsOptional() || runner.AwaitsRequest(c) || c.On == fault.OnWatching || c.On == fault.OnLookup):
+		case !b.kind.guestClients && (optional || runner.AwaitsRequest(c) || c.On == fault.OnWatching || c.On == fault.OnLookup):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients, and scenario %s has none", i, c, s.Name)
 		case (c.Request != "" || c.On == fault.OnWaiting) && (!b.kind.guestClients || s.service().Decode == nil):
 			return fmt.Errorf("faults[%d]: %s: that needs guests as clients of ZooKeeper, and scenario %s has none", i, c, s.Name)
-		case p.GuestServers && c.Kind.IsOptional() && !ofDNS:
+		case p.GuestServers && optional && !ofDNS:
 			return fmt.Errorf("faults[%d]: %s needs the built-in servers, and those of scenario %s are guests", i, c.Kind, s.Name)
 		}
 	}
@@ -272,7 +272,7 @@ func (b *binding) admitToClients(c fault.Clause) error {
 		kinds = slices.DeleteFunc(kinds, func(k *resolved.Kind) bool { return k != s.clientKind(i) })
 	}
 	switch {
-	case len(kinds) == 0 || !c.NeedsOwnClient() || c.Kind == fault.SlowThread:
+	case len(kinds) == 0 || !c.NeedsOwnClient() || c.Kind == fault.SlowThread || c.Kind.IsGraceful():
 	case !slices.Contains([]fault.Kind{fault.Pause, fault.SlowCPU, fault.Stop}, c.Kind) && !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(defaults.ClockKinds, c.Kind):
 		return fmt.Errorf("%s cannot happen to the clients of scenario %s: they are guests, which can only be paused, slowed, killed, or given network and clock faults", c.Kind, s.Name)
 	case !kinds.Controlled():

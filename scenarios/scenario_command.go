@@ -31,6 +31,9 @@ type Command struct {
 	// Finish says whether a client must exit with 0 by itself, within two minutes after the faults, and gets no SIGTERM.
 	// If it is nil, only test runners must, such as pytest.
 	Finish *bool
+	// Previous is the version that is in production today. Some runs start on it, and upgrade the role: see docs/deploys.md.
+	// The role's own Patterns and Finish hold for it too.
+	Previous *Command `json:",omitempty"`
 	// Containers are those of a role that has an image. Package spec sets them.
 	Containers container.Group `json:"-"`
 }
@@ -59,7 +62,7 @@ func (s *Scenario) admitCommands() error {
 	if service := s.service(); service.ProbeCommand != nil && service.GuestProbe != nil {
 		return fmt.Errorf("the probe of %s is both a function and a command", service.Name)
 	}
-	for _, r := range s.commandRoles() {
+	for _, r := range s.commandVersions() {
 		if err := r.Validate(); err != nil {
 			return err
 		}
@@ -89,8 +92,12 @@ func (r Role) Validate() error {
 
 // Commands identifies the programs that the scenario runs as real processes. It reads their files, and masks secrets.
 func (s *Scenario) Commands() (all []outcome.Command) {
-	for _, r := range s.commandRoles() {
+	own := len(s.commandRoles())
+	for i, r := range s.commandVersions() {
 		c := outcome.Command{Role: r.Name, Args: s.secrets().Mask().Words(r.Command.Containers.Of(1).Shown(r.Command.Args))}
+		if i >= own {
+			c.Role += " (previous)"
+		}
 		if p, err := deployment.Program(r.forRunner()); err == nil {
 			for _, f := range p.Identify() {
 				c.Files = append(c.Files, outcome.FileSum{Name: f.Name, SHA256: f.Sum})
@@ -104,14 +111,15 @@ func (s *Scenario) Commands() (all []outcome.Command) {
 // finishingRoles returns the names of the client roles that must finish in a new plan.
 func (s *Scenario) finishingRoles() (names []string) {
 	for _, r := range s.Roles {
-		if r.Command != nil && r.finishesByDefault() {
+		if r.Command != nil && r.FinishesByDefault() {
 			names = append(names, r.Name)
 		}
 	}
 	return names
 }
 
-func (r Role) finishesByDefault() bool {
+// FinishesByDefault reports whether a client with this Command must exit by itself in a new plan.
+func (r Role) FinishesByDefault() bool {
 	if r.Command.Finish != nil {
 		return *r.Command.Finish
 	}

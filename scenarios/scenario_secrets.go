@@ -68,7 +68,7 @@ func (s *Scenario) secrets() *secret.Set {
 	if isGoTest || s.HasInProcessGuests() {
 		given.values = secret.FromProcess()
 	}
-	for _, r := range s.commandRoles() {
+	for _, r := range s.commandVersions() {
 		c := *r.Command
 		if isGoTest && slices.ContainsFunc(s.Roles, func(client Role) bool { return client.Command == r.Command }) {
 			c.Env = nil // a copy of this process's, which the user has not written

@@ -176,7 +176,7 @@ func (h apacheHooks) prepare(b *binding, w runner.Access, about *World) runner.H
 	settings := b.apacheSettings(about.Servers)
 	settings.Release, settings.Rules = h.release, b.rules
 	settings.ListsLeaves, settings.FixedBoots = p.Root == nil, p.Root != nil && p.Root.FixedBoots
-	settings.Observers, settings.Spares = p.Observers, p.Spares
+	settings.Observers, settings.Spares, settings.UpgradesAtRestart = p.Observers, p.Spares, !p.Previous
 	if h.sweep {
 		settings.Purge, settings.ObserverMasters, settings.Reconfig, settings.FirstRelease = true, true, p.Modes.Reconfig, string(p.Modes.ZooKeeper)
 	}

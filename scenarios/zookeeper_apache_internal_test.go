@@ -176,4 +176,8 @@ func TestEachVariantOfTheSweepHappensOnApachesServers(t *testing.T) {
 		p.Modes = Modes{ReadOnly: true, LocalSessions: true, UpgradeSessions: true, ZooKeeper: wire.Version38}
 		p.Faults = []fault.Clause{{Kind: fault.Kill, Who: fault.Server(2), At: second, For: 4 * second}, {Kind: fault.Kill, Who: fault.Server(3), At: second, For: 4 * second}}
 	}, "read-only audit agrees", "upgraded")
+	happens(func(p *Plan) {
+		p.Modes, p.Previous = Modes{ZooKeeper: wire.Version38}, true
+		p.Faults = []fault.Clause{{Kind: fault.Upgrade, Who: fault.Server(2), At: second}}
+	}, "upgraded", string(history.VersionStarted))
 }

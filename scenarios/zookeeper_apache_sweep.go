@@ -64,7 +64,7 @@ func drawSweepVariant(key rng.Key, p *Plan) {
 	case n < 13:
 		short = true
 	case n < 14 && apachezk.DebianRelease() == string(wire.Version38):
-		p.Modes.ZooKeeper = wire.Version38
+		p.Modes.ZooKeeper, p.Previous = wire.Version38, true
 	default:
 		return
 	}

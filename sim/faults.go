@@ -29,10 +29,11 @@ func (w *World) Arm(clauses []fault.Clause) {
 	w.waiting.beginNow = w.begin
 	for i, c := range clauses {
 		w.scheduleBackup(w.ledger[i])
-		if !c.Waits() && c.Kind != fault.SlowThread && c.Kind != fault.LostReply { // guests carry these out themselves
+		if !c.Waits() && c.Kind != fault.SlowThread && c.Kind != fault.LostReply && !c.Kind.IsGraceful() { // guests or the deploy begin these
 			w.Kernel.At(w.due(c), w.actor, faultBegins, uint64(i))
 		}
 	}
+	w.armDeploy(clauses)
 	w.watch()
 	w.watchMessages()
 	w.drawBudget(clauses)
@@ -68,6 +69,8 @@ func (w *World) Fire(kind int32, arg uint64) {
 	case kind == serverRestarts:
 		w.notify(supervisor.RestartDue, i)
 		return
+	case w.ledger[i].Clause.Kind.IsGraceful():
+		w.triggerStep(i)
 	case !w.healed:
 		w.begin(i)
 	}

@@ -165,6 +165,9 @@ func (w *World) happened(on string, it fault.End) {
 
 // concerns reports whether a clause waits for what this host does.
 func (w *World) concerns(c fault.Clause, it fault.End) bool {
+	if c.Kind.IsGraceful() {
+		return w.concernsStep(c, it)
+	}
 	of := c.Of
 	if of == (fault.Who{}) && it.Kind == "client" && c.Who.Kind == "client" {
 		of = c.Who // the client that the fault selects
@@ -182,6 +185,8 @@ func (w *World) concerns(c fault.Clause, it fault.End) bool {
 	case fault.Restarted().Kind:
 		at, stopped := w.waiting.stopped[it.Index]
 		return it.Kind == "server" && stopped && at >= w.due(c)
+	case fault.Upgraded().Kind:
+		return w.isUpgraded(it)
 	case "follower":
 		return it.Kind == "server" && w.leader > 0 && it.Index != w.leader && w.peers(it.Index, w.leader)
 	}

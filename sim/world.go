@@ -137,6 +137,9 @@ type World struct {
 	supervisor *supervisor.Driver // nil without guest servers
 	beside     ensembleBeside
 
+	deploy      deploy
+	restartable map[int]Restartable // by the number in the history
+
 	// LongestSession raises the longest timeout that faults follow, for servers that are set to grant more.
 	LongestSession time.Duration
 }

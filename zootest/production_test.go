@@ -215,7 +215,7 @@ func TestOptInFaultsOnlyAddToAPlan(t *testing.T) {
 		}
 	}
 	for _, k := range fault.Optional() {
-		if k.Kind == fault.QuietEnd || k.Kind == fault.SlowThread || k.Kind == fault.LostReply || k.Kind == fault.Stop { // those need a second run, or tier B
+		if k.Kind == fault.QuietEnd || k.Kind == fault.SlowThread || k.Kind == fault.LostReply || k.Kind == fault.Stop || k.Kind.IsGraceful() { // those need a second run, or tier B
 			continue
 		}
 		require.True(t, optedIn[k.Kind], k.Kind)

@@ -129,7 +129,8 @@ func (x *failure) kind() recorded.RuleKind {
 }
 
 func (x *failure) wasInterrupted() bool {
-	return x.after == recorded.Interrupted || x.after == recorded.ToldToStop && slices.ContainsFunc(x.chain, frames.Error.IsInterrupt)
+	wasTold := x.after == recorded.ToldToStop || x.after == recorded.Redeployed
+	return x.after == recorded.Interrupted || wasTold && slices.ContainsFunc(x.chain, frames.Error.IsInterrupt)
 }
 
 func (x *failure) isViolent() bool { return abortSignal.MatchString(x.exit) }

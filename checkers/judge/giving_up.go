@@ -155,7 +155,7 @@ func (j *judge) noteLongOutage(out *outcome.Outcome) {
 			finding := &c.Findings[i]
 			last := j.citedBy(*finding).latest
 			long := slices.DeleteFunc(slices.Clone(j.run.Faults), func(f Fault) bool {
-				return f.Late || min(f.End(), last).Sub(f.On.At) <= usualOutage
+				return f.Late || f.On.Fault.IsGraceful() || min(f.End(), last).Sub(f.On.At) <= usualOutage
 			})
 			if len(long) == 0 {
 				continue

@@ -15,6 +15,7 @@ import (
 
 var causes = map[recorded.Circumstance]string{
 	recorded.ToldToStop:  "the request to stop",
+	recorded.Redeployed:  "a graceful restart",
 	recorded.Interrupted: "interrupting the test at the end of the run",
 	recorded.DiskFailed:  "an injected disk error",
 	recorded.CallRefused: "a system call that is not simulated",
@@ -35,9 +36,27 @@ func (j *judge) toldToStop(e *entry) decision {
 	if x == nil || x.after != recorded.ToldToStop && x.after != recorded.Interrupted {
 		return decision{}
 	}
-	switch own := x.chain[0]; {
-	case x.isAssertion() && (x.ofTest || !x.wasInterrupted()):
+	if x.isAssertion() && (x.ofTest || !x.wasInterrupted()) {
 		return decision{}
+	}
+	return whileStopping(e)
+}
+
+// redeployed is toldToStop for a graceful restart. A final check counts only at the end of a run, when the work is complete.
+func (j *judge) redeployed(e *entry) decision {
+	switch x := e.failure; {
+	case x == nil || x.after != recorded.Redeployed:
+		return decision{}
+	case x.isAssertion(), e.Rule == string(history.DeclaredFailure):
+		return harmless
+	}
+	return whileStopping(e)
+}
+
+// whileStopping excuses an exit code or an interrupt of a program that was told to stop, and doubts any other failure.
+func whileStopping(e *entry) decision {
+	x := e.failure
+	switch own := x.chain[0]; {
 	case x.isAssertion(), own.IsMistake(), x.isViolent():
 	case own.Type == "" || own.Type == "SystemExit":
 		if isOnlyCode.MatchString(own.Text) || namesStop.MatchString(own.Text) {

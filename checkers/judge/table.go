@@ -59,6 +59,7 @@ var table = []row{
 	{"data-loss", safetyOrProgress, (*judge).dataLoss, "after ZooKeeper had lost its data"},
 	{"during-fault", ofCalls, (*judge).duringFault, "during a fault, the recovery from it, or a shutdown"},
 	{"sigterm", ownCheck, (*judge).toldToStop, "after the program was told to stop"},
+	{"graceful-restart", ownCheck, (*judge).redeployed, "between the stop signal and the exit of a graceful restart"},
 	{"teardown", safety, (*judge).teardown, "in the teardown of a test that was told to stop"},
 	{"disk-error", ownCheck, provokedBy(recorded.DiskFailed), "after an injected disk error"},
 	{"refused-call", ownCheck, provokedBy(recorded.CallRefused), "after a system call that is not simulated"},

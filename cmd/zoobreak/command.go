@@ -38,14 +38,15 @@ const programScenario, clientRole = "program", "client"
 
 // programFlags are the flags that go with a program.
 type programFlags struct {
-	clients int
-	env     []string
-	writes  []string
-	servers string // a scenario file
-	finish  *bool  // nil: it was not given
+	clients  int
+	env      []string
+	writes   []string
+	servers  string // a scenario file
+	finish   *bool  // nil: it was not given
+	previous string // a command line
 }
 
-var programFlagNames = []string{"env", "writes", "servers", "finish", "no-ensemble"}
+var programFlagNames = []string{"env", "writes", "servers", "finish", "no-ensemble", "previous"}
 
 // takesProgram lets a command that takes scenarios take a program instead.
 func takesProgram(c *cobra.Command) *cobra.Command {
@@ -90,6 +91,7 @@ func acceptProgram(c *cobra.Command, split func(f programFlags, before, words []
 	c.Flags().StringArrayVar(&f.env, "env", nil, "with a program: set `NAME=VALUE` in its environment, or pass on NAME; repeatable")
 	c.Flags().StringArrayVar(&f.writes, "writes", nil, "with a program: keep changing the node at this `path`, or its children if it ends in /*")
 	c.Flags().StringVar(&f.servers, "servers", "", "with a program: run it beside ZooKeeper and the servers of this scenario `file`")
+	c.Flags().StringVar(&f.previous, "previous", "", "with a program: the `command` line of the version in production, from which some runs upgrade")
 	finish := c.Flags().Bool("finish", false, "with a program: it must exit with 0 by itself, and gets no SIGTERM; the default for test runners")
 	alone := c.Flags().Bool("no-ensemble", false, "with a program: run it alone until it finishes, as a test that starts its own servers")
 	addInstallationFlag(c)
@@ -180,12 +182,13 @@ type programFile struct {
 }
 
 type programRole struct {
-	Name    string             `json:"name"`
-	Count   int                `json:"count"`
-	Command []string           `json:"command"`
-	Env     map[string]*string `json:"env"`
-	Disk    bool               `json:"disk"`
-	Finish  *bool              `json:"finish,omitempty"`
+	Name     string             `json:"name"`
+	Count    int                `json:"count"`
+	Command  []string           `json:"command"`
+	Env      map[string]*string `json:"env"`
+	Disk     bool               `json:"disk"`
+	Finish   *bool              `json:"finish,omitempty"`
+	Previous string             `json:"previous,omitempty"`
 }
 
 // register makes the scenario of a program known to this process and its workers.
@@ -193,7 +196,7 @@ func (f programFlags) register(words []string) error {
 	if f.clients < 1 || f.clients > 64 {
 		return usage("--clients is %d; it must be 1 to 64", f.clients)
 	}
-	role := programRole{Name: clientRole, Count: f.clients, Command: words, Env: map[string]*string{}, Disk: true, Finish: f.finish}
+	role := programRole{Name: clientRole, Count: f.clients, Command: words, Env: map[string]*string{}, Disk: true, Finish: f.finish, Previous: f.previous}
 	file := programFile{Name: programScenario, Roles: []programRole{role}}
 	for _, entry := range f.env {
 		if variable, value, set := strings.Cut(entry, "="); set {
@@ -238,6 +241,9 @@ func (f programFlags) arguments() (all []string) {
 	if f.servers != "" {
 		all = append(all, "--servers", cmdline.Path(f.servers))
 	}
+	if f.previous != "" {
+		all = append(all, "--previous", f.previous)
+	}
 	if f.finish != nil {
 		all = append(all, strings.TrimSuffix("--finish="+strconv.FormatBool(*f.finish), "=true"))
 	}
@@ -261,6 +267,9 @@ func readProgram(named ...string) (*scenarios.Scenario, error) {
 	if placed := new(jsonplace.Error); errors.As(err, &placed) { // the user has seen no file
 		field, _, _ := strings.Cut(placed.Path, "[")
 		flag := map[string]string{"writes": "--writes: ", "writes_children": "--writes: "}[field]
+		if strings.HasSuffix(placed.Path, ".previous") {
+			flag = "--previous: "
+		}
 		return nil, usage("%s%s", flag, strings.TrimPrefix(placed.Err.Error(), `role "client": `))
 	}
 	if err != nil {

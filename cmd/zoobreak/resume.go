@@ -96,6 +96,9 @@ func roleCommands(s *scenarios.Scenario) (all []*scenarios.Command) {
 		if r.Command != nil {
 			all = append(all, r.Command)
 		}
+		if r.Command != nil && r.Command.Previous != nil {
+			all = append(all, r.Command.Previous)
+		}
 	}
 	return all
 }

@@ -120,8 +120,11 @@ func (f *settingFlags) request(c *cobra.Command) settings.Request {
 		return known && !slices.Contains(f.names, e.Name)
 	})
 	r := settings.Request{Entries: variables}.With(settings.Regression.If(c.Flags().Changed("plans")), f.entries...)
-	if flag := c.Flags().Lookup("framework"); flag != nil && flag.Value.String() == "junit" {
-		r.From = settings.JUnit
+	if flag := c.Flags().Lookup("framework"); flag != nil && flag.Value.String() != "" {
+		r.Has |= settings.Framework
+		if flag.Value.String() == "junit" {
+			r.From = settings.JUnit
+		}
 	}
 	return r
 }

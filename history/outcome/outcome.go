@@ -194,6 +194,8 @@ type FaultCount struct {
 	Refused  int    `json:"refused"`  // it would have been more than the service promises to survive
 	// Seen is how often the trigger of a fault happened, if that was too seldom for the fault to begin.
 	Seen int `json:"seen,omitempty"`
+	// Overdue says that a graceful restart has needed SIGKILL.
+	Overdue bool `json:"overdue,omitempty"`
 	// Pattern is that of the fault in the plan.
 	Pattern string `json:"pattern,omitempty"`
 	// Request is the class of requests that the fault waited for: by its name, if one has triggered it.

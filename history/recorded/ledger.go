@@ -61,7 +61,8 @@ type Circumstance string
 // The circumstances.
 const (
 	ToldToStop  Circumstance = "told-to-stop"
-	Interrupted Circumstance = "interrupted" // a test's library has raised an exception in it, to end it
+	Redeployed  Circumstance = "graceful-restart" // it has got its stop signal during the faults
+	Interrupted Circumstance = "interrupted"      // a test's library has raised an exception in it, to end it
 	DiskFailed  Circumstance = "disk-failed"
 	CallRefused Circumstance = "call-refused" // it has made a system call that is not simulated
 	Restarting  Circumstance = "restarting"   // it could not start yet, and its supervisor has taken care of that

@@ -75,6 +75,7 @@ var optionalKinds = map[fault.Kind]Class{
 	fault.DNSSlow: Interleavings, fault.DNSFail: ShortCut, fault.Move: ServerCrash, fault.Expire: SessionExpiry,
 	fault.Redeploy: Beyond, fault.Restore: Beyond, fault.Hold: Interleavings, fault.QuietEnd: Interleavings,
 	fault.SlowThread: Interleavings, fault.LostReply: LostReplies, fault.Stop: Interleavings,
+	fault.Graceful: ServerCrash, fault.Upgrade: ServerCrash, fault.Rollback: ServerCrash,
 }
 
 // Hardest returns the class of the hardest that happened in a run: that was planned is not enough.

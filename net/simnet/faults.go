@@ -237,3 +237,14 @@ func (h *Host) stop() {
 	h.owner, h.transport = nil, nil
 	clear(h.listening)
 }
+
+// ResetAccepted resets the connections that other hosts have dialed to a host.
+func (n *Net) ResetAccepted(h *Host) {
+	for _, e := range h.all() {
+		if e == &e.c.ends[1] && e.peer.host != h && e.state == open && e.c.path != broken {
+			e.c.path = broken
+			n.breakOff(e, aborted)
+			n.breakOff(e.peer, aborted)
+		}
+	}
+}

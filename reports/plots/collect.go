@@ -3,6 +3,7 @@ package plots
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -89,10 +90,23 @@ func (c *chart) assignRows(log *history.Log, hosts []actor.Actor) {
 	shown := all[:min(len(all), maxRows)]
 	c.hiddenRows = len(all) - len(shown)
 	c.rowOf = map[actor.Actor]int{}
+	versions := actor.Versions(log)
 	for i, a := range shown {
 		c.rowOf[a] = i
-		c.rows = append(c.rows, shownUpTo(a.NameIn(log), 24))
+		c.rows = append(c.rows, shownUpTo(a.NameIn(log), 24)+versionsText(versions[a]))
 	}
+}
+
+// versionsText lists the versions that a process has run, as in " (previous, new)". The bars of the faults show when they changed.
+func versionsText(starts []*history.Fact) string {
+	var names []string
+	for _, f := range starts {
+		names = append(names, string(f.Version))
+	}
+	if names == nil {
+		return ""
+	}
+	return shownUpTo(" ("+strings.Join(slices.Compact(names), ", ")+")", 40)
 }
 
 // lastInstant is the end of the run, never zero.

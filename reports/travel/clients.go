@@ -13,8 +13,9 @@ import (
 
 // What clients have. Besides there is what each believes of a resource.
 const (
-	seen     = "last zxid seen"
-	election = "election " // followed by its path
+	seen        = "last zxid seen"
+	runsVersion = "version"   // also of a server
+	election    = "election " // followed by its path
 )
 
 // What clients have, as far as they know: what was acquired and not released, and the session.
@@ -36,6 +37,8 @@ func (t *traveller) client(f *history.Fact) {
 	switch who := actor.Process(f.Client); {
 	case f.Kind == history.LeaseGranted && f.Guest != nil:
 		t.setState(who, Lease, "until "+f.Guest.Since.Add(f.Guest.TTL).String(), actor.Leased)
+	case f.Kind == history.VersionStarted:
+		t.set(who, runsVersion, string(f.Version))
 	case f.Kind == history.ClientStarted:
 		t.set(who, Program, "runs")
 	case f.Kind == history.ClientStopped:

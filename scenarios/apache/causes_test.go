@@ -256,6 +256,7 @@ func TestInARollingUpgradeAnExceptionIsOfTheReleaseThatThrowsIt(t *testing.T) {
 		s.Line(1, "INFO QuorumPeer - LOOKING")
 		if s.crash(2); upgraded {
 			s.crash(1)
+			s.Runs(1, history.NewVersion)
 		}
 		s.throws(1, "java.lang.NullPointerException", "SendAckRequestProcessor.flush")
 		require.Equal(t, upgraded, s.check(t, LogChecker).Findings[0].Known.Fixed)

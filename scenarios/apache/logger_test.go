@@ -27,6 +27,7 @@ func TestTheLoggerOfTheOldReleaseDoesNotCountForTheNew(t *testing.T) {
 	require.False(t, s.LacksLogger(), "the new release has not run")
 	s.Stopped(1)
 	s.Started(1)
+	s.Runs(1, history.NewVersion)
 	require.True(t, s.LacksLogger())
 	s.prints(1, "INFO QuorumPeer - LOOKING")
 	require.False(t, s.LacksLogger())

@@ -143,15 +143,24 @@ func (o *Observer) Started(server int) {
 	if !s.restarts {
 		return
 	}
-	if s.old {
-		s.old = false
-		f := stepFact(upgrades, 0, fmt.Sprintf("is upgraded from %s to %s", o.settings.FirstRelease, cmp.Or(o.settings.Release, "the tested release")))
-		f.Note = o.settings.Release
-		o.report(server, f)
+	if o.settings.UpgradesAtRestart {
+		o.Runs(server, history.NewVersion)
 	}
 	s.noteNextConfig()
 	o.listItself(s)
 	o.inspectCrash(s)
+}
+
+// Runs says which version a server has just started.
+func (o *Observer) Runs(server int, v history.Version) {
+	s := o.servers[server-1]
+	isUpgrade := s.old && v == history.NewVersion
+	s.old = v == history.PreviousVersion
+	if isUpgrade {
+		f := stepFact(upgrades, 0, fmt.Sprintf("is upgraded from %s to %s", o.settings.FirstRelease, cmp.Or(o.settings.Release, "the tested release")))
+		f.Note = o.settings.Release
+		o.report(server, f)
+	}
 }
 
 func (o *Observer) releaseOf(s *server) string {

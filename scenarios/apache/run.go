@@ -39,6 +39,8 @@ func NewRun(settings Settings, w World) *Run {
 	w.Sim.Expirer, r.OnReadOnly = r, r.read
 	w.Sim.Log.WatchFact = func(f *history.Fact) {
 		switch {
+		case f.Kind == history.VersionStarted && -f.Client <= len(settings.Hosts) && f.Client < 0:
+			r.Runs(-f.Client, f.Version)
 		case f.Server == 0 || f.Server > len(settings.Hosts):
 		case f.Kind == history.Started:
 			r.Started(f.Server)
@@ -69,7 +71,7 @@ func (r *Run) Attach(server int, c *trap.Config) {
 	if r.settings.FirstRelease != "" {
 		first := *c.Program
 		first.Args = Args(first.Args[0], apachezk.DebianClassPath()) // the class-data archive is that of the other jars
-		c.Program, c.Upgraded = &first, c.Program
+		c.Previous, c.UpgradesAtRestart = &first, r.settings.UpgradesAtRestart
 	}
 }
 

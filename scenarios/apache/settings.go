@@ -54,8 +54,10 @@ type Settings struct {
 	// FixedBoots makes all restarts of a server alike until it uses its State or the network.
 	FixedBoots bool
 
-	// FirstRelease, if set, is the release of each server's first incarnation.
+	// FirstRelease, if set, is the previous version of the servers, on which they start.
 	FirstRelease string
+	// UpgradesAtRestart is for a plan without a deploy, in which any restart upgrades a server.
+	UpgradesAtRestart bool
 	// Observers are the last of the Hosts. Spares are those before them, and no members at first.
 	Observers, Spares int
 	// ObserverMasters makes all observers but the first learn from a follower instead of the leader.

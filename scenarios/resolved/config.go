@@ -126,7 +126,7 @@ type Plan struct {
 
 	Rules                         engine.Rules
 	AwaitProgress, FollowSessions bool
-	AimsAtZooKeeper               bool
+	AimsAtZooKeeper, Previous     bool
 	TCPBackoff                    bool // see scenarios.Knobs
 }
 

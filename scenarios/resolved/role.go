@@ -43,6 +43,7 @@ type Command struct {
 	Verbatim  bool // ${NAME} in its texts is no variable
 
 	Containers container.Group
+	Previous   *Command // may be nil
 }
 
 // Pattern is a scenarios.Pattern.

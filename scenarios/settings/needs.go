@@ -11,6 +11,7 @@ const (
 	GoProgram
 	Programs
 	Existing
+	Framework
 	Regression
 	Servers
 	ZooKeeper
@@ -41,6 +42,7 @@ var meanings = []struct {
 	{GoProgram, "zootest.Hunt; the roles of a Cluster or a scenario become processes by a Command"},
 	{Programs, "programs of your own"},
 	{Existing, "an existing test: @Simulated, ensemble=False or --no-ensemble"},
+	{Framework, "a test of JUnit or pytest"},
 	{Regression, "a test of Go, JUnit or pytest, or --plans"},
 	{Servers, "simulated servers, which an existing test (--no-ensemble) lacks"},
 	{ZooKeeper, "ZooKeeper"},

@@ -85,6 +85,9 @@ func (f *File) loadImages(dir string) (path string, err error) {
 		if field, err := f.Roles[i].loadImage(images, dir); err != nil {
 			return fmt.Sprintf("roles[%d].%s", i, field), err
 		}
+		if err := f.Roles[i].loadPrevious(images, dir); err != nil {
+			return fmt.Sprintf("roles[%d].previous", i), err
+		}
 	}
 	if len(f.Roles) == 0 && f.Image != "" {
 		return "image", errors.New("it needs roles")

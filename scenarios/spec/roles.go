@@ -52,6 +52,7 @@ type role struct {
 	Patterns []pattern          `json:"patterns,omitempty"`
 	Finish   *bool              `json:"finish,omitempty"`
 	Volumes  volumes            `json:"volumes,omitempty"`
+	Previous *previous          `json:"previous,omitempty"`
 
 	roleStartup
 	roleImage
@@ -215,6 +216,9 @@ func (r role) convert(dir string) scenarios.Role {
 	for _, p := range r.Patterns {
 		c.Patterns = append(c.Patterns, scenarios.Pattern(p))
 	}
+	if r.Previous != nil {
+		c.Previous = r.onPrevious().convert(dir).Command
+	}
 	mode, count := r.Disk, 1
 	if r.Count != nil {
 		count = *r.Count
@@ -227,7 +231,13 @@ func (r role) convert(dir string) scenarios.Role {
 
 // relativePaths returns the directories that convert joins to that of the file.
 func (f *File) relativePaths() (all []string) {
+	roles := slices.Clone(f.Roles)
 	for _, r := range f.Roles {
+		if r.Previous != nil {
+			roles = append(roles, r.onPrevious())
+		}
+	}
+	for _, r := range roles {
 		if !filepath.IsAbs(r.Dir) {
 			all = append(all, r.Dir)
 		} else if len(r.Command) > 0 && !filepath.IsAbs(r.Command[0]) {
@@ -286,6 +296,9 @@ func (f *File) roleFlaw(dir string) (path string, err error) {
 		}
 		if err := r.forScenario(dir).Validate(); err != nil {
 			return fmt.Sprintf("roles[%d]", i), cmp.Or(adviceOnCommand(r.Command, err), err)
+		}
+		if err := r.previousFlaw(dir); err != nil {
+			return fmt.Sprintf("roles[%d].previous", i), err
 		}
 	}
 	if _, err := (role{Command: f.Probe}).oversized(); err != nil {

@@ -102,6 +102,7 @@ func roleSchema() object {
 		"count":      described("how many processes there are; the default is 1", number(1, 64)),
 		"command":    described("a command line, or the list of its arguments", command()),
 		"image":      described("the container image in which it runs: a name, an OCI layout, or an archive from docker save", text()),
+		"previous":   described("the version in production today, from which some runs upgrade: a command, or what differs from the role", previousSchema()),
 		"entrypoint": described("replaces that of the image; command follows it", command()),
 		"env":        described("variables, as a map or as a list of NAME=VALUE; one without a value passes on that of this machine", object{"type": []string{"object", "array"}}),
 		"dir":        described("the working directory; the default is that of this file", text()),

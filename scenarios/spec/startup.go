@@ -249,6 +249,9 @@ func (f *File) deployed(r role, dir string) deploy.Role {
 		ReadyScript: r.script("the ready of "+r.Name, r.readyCommand(), dir),
 	}
 	d.ReadyAt, _ = f.endpoint(r.Ready, r.Name) // startupFlaw reports the error
+	if p := r.Previous; p != nil {
+		d.PreviousInit, d.PreviousContainers = args(p.Init), p.containers
+	}
 	if r.Once {
 		d.TaskScript = r.script("the command of "+r.Name, r.Command, dir)
 	} else {

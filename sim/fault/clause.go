@@ -60,7 +60,13 @@ type Clause struct {
 	With   string     `json:"with,omitempty"`   // for the stopped client
 	Rival  string     `json:"rival,omitempty"`  // for the other client that has written last
 	Rivals string     `json:"rivals,omitempty"` // for all other clients
-	After  clock.Span `json:"after,omitempty"`  // from the trigger until the parts of the rivals
+	After  clock.Span `json:"after,omitempty"`  // from the trigger until the parts of the rivals; see also Graceful
+
+	// Order is LeaderFirst or LeaderLast, for a graceful restart. Its AtMost shortens the grace period.
+	Order string `json:"order,omitempty"`
+	// UntilExit keeps a graceful restart from killing a process that outlasts its grace period. All faults then end, the
+	// process loses its clients, and it hangs if it still runs two minutes later.
+	UntilExit bool `json:"until_exit,omitempty"`
 
 	// Pattern names the pattern or the strategy that drew the fault; a custom fault has none. It changes no event of a run, and
 	// is no part of the text form.
@@ -117,7 +123,7 @@ func (c Clause) Validate() error {
 	if err := c.validateTrigger(); err != nil {
 		return err
 	}
-	if err := cmp.Or(c.validateCrashPoint(), c.validateSide(), c.validateSlowThread(), c.validateLostReply(), c.validateStop()); err != nil {
+	if err := cmp.Or(c.validateCrashPoint(), c.validateSide(), c.validateSlowThread(), c.validateLostReply(), c.validateStop(), c.validateGraceful()); err != nil {
 		return err
 	}
 	if e, _ := event(c.On); c.Who.Kind == "it" && e.By&i.Can == 0 {
@@ -134,7 +140,7 @@ func (i Info) admit(who Who) error {
 	if who == LeaderAndClients() && i.Kind != Isolate {
 		return fmt.Errorf("%s cannot happen to %v; only %s can", i.Kind, who, Isolate)
 	}
-	if who == NewLeader() || who == Restarted() {
+	if who == NewLeader() || who == Restarted() || who == Upgraded() {
 		return fmt.Errorf("%s: only a trigger takes %v; write: on netwrite of %v 1 ... %s it", i.Kind, who, who, i.Kind)
 	}
 	if who.targets()&i.Can != 0 {
@@ -171,6 +177,9 @@ func (i Info) admitParams(c Clause) error {
 	says := c.says()
 	if c.Kind == Reset { // a time is optional, and makes it one-sided
 		says &^= Time
+	}
+	if c.Kind.IsGraceful() { // both are optional
+		says &^= Time | Delay
 	}
 	if c.Kind == Stop && !c.needsTime() {
 		says |= Time

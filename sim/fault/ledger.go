@@ -7,8 +7,9 @@ type Entry struct {
 	Clause   Clause
 	Seen     int // how often its trigger has happened
 	Fired    int
-	Mattered int // pending events or writes that it delayed, dropped or changed
-	Refused  int // it was outside the budget
+	Mattered int  // pending events or writes that it delayed, dropped or changed
+	Refused  int  // it was outside the budget
+	Overdue  bool // its process has outlasted the grace period
 	parts    []*int
 }
 
@@ -44,7 +45,7 @@ func (l Ledger) Counts() []outcome.FaultCount {
 	out := make([]outcome.FaultCount, len(l))
 	for i, e := range l {
 		out[i] = outcome.FaultCount{Clause: e.Clause.String(), Kind: string(e.Clause.Kind), Armed: 1, Fired: e.Fired, Mattered: e.mattered(), Refused: e.Refused}
-		out[i].Pattern, out[i].Request = e.Clause.Pattern, e.Clause.Request
+		out[i].Pattern, out[i].Request, out[i].Overdue = e.Clause.Pattern, e.Clause.Request, e.Overdue
 		if e.Seen < e.Clause.Nth {
 			out[i].Seen = e.Seen
 		}

@@ -25,6 +25,9 @@ var optional = []Info{
 	{SlowThread, "opt-in: one thread of a guest is late by some milliseconds, while its others run", AServer | AClient | Own, Delay},
 	{LostReply, "opt-in: in an existing test, a write to ZooKeeper takes effect and its reply is lost", AClient, 0},
 	{Stop, "for guests: a client is caught at a step of its requests, while sessions end or processes restart", AClient, Time},
+	{Graceful, "a real process gets its stop signal, is killed after its grace period if need be, and starts again", AServer | AClient | Own, 0},
+	{Upgrade, "a graceful restart after which the role's own version runs", AServer | AClient | Own, 0},
+	{Rollback, "a graceful restart after which the role's previous version runs", AServer | AClient | Own, 0},
 }
 
 // Optional lists the kinds that need guests, or clients of ZooKeeper. Kinds leaves them out, so that a menu made from it keeps its seeds.

@@ -33,6 +33,12 @@ func (c Clause) Simpler(servers int) (all []Clause) {
 	if c.Kind == Stop {
 		add(func(d *Clause) { d.For, d.Scaled, d.AtMost = 0, false, 0 })
 	}
+	if c.Kind.IsGraceful() {
+		add(func(d *Clause) { d.On, d.Nth, d.Request, d.Extra = "", 0, "", 0 })
+		add(func(d *Clause) { d.For = 0 })
+		add(func(d *Clause) { d.Order = "" })
+		return all
+	}
 	if c.Waits() {
 		add(func(d *Clause) { d.On, d.Of, d.Nth, d.Request = "", Who{}, 0, "" })
 		add(func(d *Clause) { d.Of = Who{} })

@@ -40,7 +40,7 @@ func (c Clause) validateStop() error {
 	hasRivals := c.Rival != "" || c.Rivals != ""
 	delays := slices.Contains(kindsIn(c.With), SlowLink) || slices.Contains(kindsIn(c.With), SlowDisk)
 	switch {
-	case c.Kind != Stop && (c.With != "" || hasRivals || c.After != 0):
+	case c.Kind != Stop && (c.With != "" || hasRivals || c.After != 0 && !c.Kind.IsGraceful()):
 		return fmt.Errorf("%s: only a stop has parts (with, rival, rivals, after)", c.Kind)
 	case c.Kind != Stop:
 		return nil

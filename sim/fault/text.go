@@ -59,6 +59,9 @@ func (c Clause) String() string {
 	if c.UntilIdle {
 		s += " until idle"
 	}
+	if c.UntilExit {
+		s += " until exit"
+	}
 	return s + " " + string(c.Kind) + " " + c.Who.String() + c.params() + c.partsText()
 }
 
@@ -80,6 +83,9 @@ func (c Clause) params() (s string) {
 	}
 	if c.Side != "" {
 		s += " side " + c.Side
+	}
+	if c.Order != "" {
+		s += " order " + c.Order
 	}
 	if c.Point != "" {
 		s += " in " + c.Point + " visit " + strconv.Itoa(c.Visit)
@@ -128,9 +134,9 @@ func (p *parser) clause() {
 	}
 	p.span("at-most", &p.c.AtMost)
 	if end, ok := p.after("until"); ok {
-		p.c.UntilTakeover, p.c.UntilIdle = end == "takeover", end == "idle"
-		if !p.c.UntilTakeover && !p.c.UntilIdle {
-			p.fail(fmt.Errorf("until %s: a fault can only last until takeover, or until idle", end))
+		p.c.UntilTakeover, p.c.UntilIdle, p.c.UntilExit = end == "takeover", end == "idle", end == "exit"
+		if !p.c.UntilTakeover && !p.c.UntilIdle && !p.c.UntilExit {
+			p.fail(fmt.Errorf("until %s: a fault can only last until takeover, or until idle or exit", end))
 		}
 	}
 	if k, ok := p.word(); ok {
@@ -145,6 +151,7 @@ func (p *parser) clause() {
 	}
 	p.c.Stage, _ = p.after("stage")
 	p.c.Side, _ = p.after("side")
+	p.c.Order, _ = p.after("order")
 	p.c.Point, _ = p.after("in")
 	if visit, ok := p.after("visit"); ok {
 		p.c.Visit = p.count(visit)

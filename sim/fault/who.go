@@ -8,7 +8,7 @@ import (
 
 // Who selects hosts, when the clause fires.
 type Who struct {
-	Kind  string // server, client, leader, follower, minority, majority, servers, leader+clients, it, link, new-leader, restarted
+	Kind  string // server, client, leader, follower, minority, majority, servers, leader+clients, it, link, new-leader, restarted, upgraded
 	Index int    // from 1; of a server or a client. See Client for a negative one
 	Link  Link   // of a link
 }
@@ -68,7 +68,8 @@ func From(a, b End) Who { return Who{Kind: "link", Link: Link{A: a, B: b, OneWay
 func (w Who) targets() Targets {
 	return map[string]Targets{
 		"server": AServer, "leader": AServer, "follower": AServer, "new-leader": AServer, "restarted": AServer, "it": AServer | AClient,
-		"client": AClient, "link": ALink, "minority": Group, "majority": Group, "servers": Ensemble, "leader+clients": Group,
+		"upgraded": AServer | AClient,
+		"client":   AClient, "link": ALink, "minority": Group, "majority": Group, "servers": Ensemble, "leader+clients": Group,
 	}[w.Kind]
 }
 
@@ -133,7 +134,7 @@ func takeWho(words []string) (Who, []string) {
 		return Who{}, words
 	}
 	switch words[0] {
-	case "minority", "majority", "servers", "leader+clients", "it", "new-leader", "restarted":
+	case "minority", "majority", "servers", "leader+clients", "it", "new-leader", "restarted", "upgraded":
 		return Who{Kind: words[0]}, words[1:]
 	case "link":
 		return takeLink(words[1:])

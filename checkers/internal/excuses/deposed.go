@@ -200,7 +200,7 @@ func touches(x *held.Index, f held.Fault, client int, name string) bool {
 		belongs := func(p wire.Path) bool { return !site.Known || site.Has(p) }
 		return len(f.Hit) == 0 || slices.ContainsFunc(f.Hit, func(o int) bool { return o < 0 || o == client || !x.IsElsewhere(o, name, belongs) })
 	case f.Hits(client) && client > 0:
-		return !f.Is("kill", "restart", "powerloss") || len(f.On.Hosts.Servers) > 0
+		return !f.Is("kill", "restart", "powerloss") && !fault.IsGraceful() || len(f.On.Hosts.Servers) > 0
 	case len(f.Hit) == 0: // a link, or an operator's action
 		isOther := func(t history.Target) bool { return t.Kind == "client" && t.Index != client }
 		isOwn := func(t history.Target) bool { return t.Kind == "client" && t.Index == client }

@@ -10,11 +10,15 @@ import (
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // noteFailure keeps a finding of a control run that the test does not accept. A seed judges the plan of that run like any of its
 // own. A saved plan has no such further runs, so it quotes the finding. Notes about a failure go to the controlled run.
 func (m *made) noteFailure(plan *scenarios.Plan, control *outcome.Outcome) {
+	if plan.Previous && !plan.Has(fault.Upgrade) { // only the previous version has run
+		return
+	}
 	findings := control.Findings()
 	i := slices.IndexFunc(findings, func(f outcome.Finding) bool { return verdict.Reported(m.Accepted, f, false) })
 	switch {

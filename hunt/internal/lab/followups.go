@@ -35,10 +35,12 @@ func init() { // they call Run, which reads the list
 		{trial.Controls, controlHabits},
 		{trial.Controls, controlReturns},
 		{trial.Controls, controlStalls},
+		{trial.Controls, controlVersions},
 		{trial.Audits, auditReuse},
 		{trial.Audits, auditSaved},
 		{trial.Audits, confirmAccepted},
 		{trial.Audits, controlPauses},
+		{trial.Audits, controlGrace},
 	}
 }
 

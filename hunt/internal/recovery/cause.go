@@ -30,6 +30,7 @@ func Causes() []Cause {
 
 var causes = map[fault.Kind]Cause{
 	fault.Kill: Crash, fault.Restart: Crash, fault.PowerLoss: Crash, fault.Move: Crash, fault.Redeploy: Disk, fault.Restore: Disk,
+	fault.Graceful: Crash, fault.Upgrade: Crash, fault.Rollback: Crash,
 	fault.FailSync: Disk, fault.FailWrite: Disk, fault.Fill: Disk, fault.Wipe: Disk, fault.Rot: Disk,
 	fault.Isolate: CutOff, fault.Cut: CutOff, fault.OneWay: CutOff, fault.Halves: CutOff, fault.Bridge: CutOff, fault.Ring: CutOff,
 	fault.Scatter: CutOff, fault.Refuse: CutOff, fault.HalfOpen: CutOff, fault.Reset: CutOff,

@@ -37,8 +37,11 @@ func TestEachPlanHasItsSignatureAndARow(t *testing.T) {
 
 func TestSomethingRunsEachScenarioFile(t *testing.T) {
 	const dir = "../../../examples"
-	// Go tests run the first two, and the Maven tests of their folders run the others.
-	run := []string{"tests/node/store.yaml", "wallet/wallet.yaml", "bookkeeper/bookkeeper.yaml", "helix/helix.yaml", "kafka/kafka.yaml"}
+	// Go tests run the first four, and the Maven tests of their folders run the others.
+	run := []string{
+		"tests/node/store.yaml", "wallet/wallet.yaml", "deploy/counter.yaml", "deploy/wrong.yaml",
+		"bookkeeper/bookkeeper.yaml", "helix/helix.yaml", "kafka/kafka.yaml",
+	}
 	jobs, err := replayer{examples: dir}.jobs()
 	require.NoError(t, err)
 	for _, j := range jobs {

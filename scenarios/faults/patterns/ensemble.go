@@ -18,6 +18,9 @@ func (s *System) nameUsers(faults []fault.Clause) {
 	}
 	for i := range faults {
 		c := &faults[i]
+		if IsDeploy(c.Pattern) {
+			continue
+		}
 		name(c.Who.Kind, &c.Who.Index)
 		name(c.Of.Kind, &c.Of.Index)
 		name(c.Who.Link.A.Kind, &c.Who.Link.A.Index)

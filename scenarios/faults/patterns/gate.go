@@ -31,7 +31,7 @@ type Limits struct {
 
 // apply shortens a fault to the limits, and reports whether it can begin within them.
 func (l Limits) apply(c fault.Clause) (_ fault.Clause, possible bool) {
-	if l.Until > 0 && c.Waits() {
+	if l.Until > 0 && (c.Waits() || c.After > 0) {
 		latest := l.Until - lastPart(c)
 		if latest <= 0 || latest < c.At {
 			return c, false
@@ -40,7 +40,7 @@ func (l Limits) apply(c fault.Clause) (_ fault.Clause, possible bool) {
 	}
 	if l.LongestOutage > 0 {
 		c.For = min(c.For, l.LongestOutage)
-		if c.Scaled {
+		if c.Scaled || c.Kind.IsGraceful() {
 			c.AtMost = min(cmp.Or(c.AtMost, l.LongestOutage), l.LongestOutage)
 		}
 	}
@@ -97,7 +97,7 @@ func (g Gate) allows(c fault.Clause) bool {
 
 // spare replaces the spared hosts of a fault. It reports false if no other host can take the place of one.
 func (g Gate) spare(seed uint64, c fault.Clause) (_ fault.Clause, possible bool) {
-	if g.Exposed == nil || slices.Contains(g.Actions, c.Kind) { // an action names its role itself
+	if g.Exposed == nil || slices.Contains(g.Actions, c.Kind) || c.Kind.IsGraceful() { // an action and a deploy name their roles themselves
 		return c, true
 	}
 	exposed := map[string][]int{fault.Server(1).Kind: g.Exposed.Servers, fault.Client(1).Kind: g.Exposed.Clients}

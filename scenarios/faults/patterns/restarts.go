@@ -35,8 +35,13 @@ func (s *System) lifeOf(client int) (life Life) {
 	return life
 }
 
-// KillsClient reports whether a fault, or a part of it, kills a client.
-func KillsClient(c fault.Clause) bool { return hitsClient(c, CrashKinds...) }
+// KillsClient reports whether a fault, or a part of it, kills a client or restarts it.
+func KillsClient(c fault.Clause) bool {
+	return hitsClient(c, CrashKinds...) || RestartsClientGracefully(c)
+}
+
+// RestartsClientGracefully reports whether a fault is a step of a deploy, for a client.
+func RestartsClientGracefully(c fault.Clause) bool { return c.Kind.IsGraceful() && c.NeedsOwnClient() }
 
 // IsPause reports whether a fault is one that only the mode pauses adds.
 func IsPause(c fault.Clause) bool {

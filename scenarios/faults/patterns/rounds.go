@@ -103,7 +103,7 @@ type Plan struct {
 	Servers, Observers, Spares      int
 	ClientsStart, Duration, Session clock.Span
 	ReadOnly                        bool
-	Upgrade                         bool // a server that restarts runs a newer release
+	Upgrade                         bool // the servers start on an older release
 	Ops                             []workloads.Op
 }
 

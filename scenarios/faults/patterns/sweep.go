@@ -54,7 +54,7 @@ func (e ensembleDraw) eventOf(p Plan) operation {
 	case len(reconfigs) > 0:
 		return e.duringReconfig(time.Duration(rng.Pick(e.key.Of("reconfig"), reconfigs...).At))
 	case p.Upgrade:
-		return e.rollingRestart()
+		return e.rollingUpgrade()
 	case p.ReadOnly:
 		events = []func() operation{e.losesQuorum, e.losesQuorum, e.quorumRestarts}
 	case len(e.others) > 0:
@@ -153,6 +153,15 @@ func (e ensembleDraw) rollingRestart() (o operation) {
 		o.faults = append(o.faults, between(fault.Kill, who, at, back))
 		o.starts = append(o.starts, phaseStart{back, all})
 		at = back + Millis(k.Of("next"), 400, 900)
+	}
+	return o
+}
+
+// rollingUpgrade is a rolling restart whose steps are graceful, and start the tested release.
+func (e ensembleDraw) rollingUpgrade() operation {
+	o := e.rollingRestart()
+	for i := range o.faults {
+		o.faults[i].Kind = fault.Upgrade
 	}
 	return o
 }

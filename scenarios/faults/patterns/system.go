@@ -32,10 +32,12 @@ type System struct {
 	// Seen is what runs have shown of the programs. It is nil for a plan that is drawn without any.
 	Seen *Observation
 
-	Roles   []Role // of the servers that patterns aim at
-	Actions []Action
+	Roles    []Role // of the servers that patterns aim at
+	Actions  []Action
+	Deployed []Deployed
 
 	Defaults       bool  // the user has not chosen the kinds of faults
+	Strong         bool  // the seed is
 	Thorough       bool  // the seed has all that production can do
 	PausesClients  bool  // the seed may pause clients
 	KillsClients   bool  // the seed may kill clients

@@ -102,6 +102,7 @@ var table = []section{
 		afterTheLoad,
 		oneLostReply,
 		lateRetries,
+		upgrade,
 	}},
 	{"thorough", []*Pattern{
 		aged,
@@ -113,6 +114,7 @@ var table = []section{
 		outlastedLimit,
 		stops,
 		restartBeforeExpiry,
+		graceful,
 	}},
 }
 
@@ -207,6 +209,9 @@ func Tests(name string, faults []fault.Clause) bool {
 	p := byName[name]
 	if p == killsAndPauses {
 		return slices.ContainsFunc(faults, isKillOrPause)
+	}
+	if IsDeploy(name) { // its other faults only accompany the steps, whose kind has its name
+		return slices.ContainsFunc(faults, func(c fault.Clause) bool { return c.Kind == fault.Kind(name) })
 	}
 	return p.Alone.Faultless || slices.ContainsFunc(faults, p.drew)
 }

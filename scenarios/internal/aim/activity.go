@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/rng"
 )
 
 // Activity is what the clients did in a run without faults. Its times count like those of faults.
@@ -50,6 +51,20 @@ func (a *Activity) Add(o Occasion, times []clock.Span) {
 // Has reports whether any client had an event.
 func (a *Activity) Has(event string) bool {
 	return slices.ContainsFunc(a.Occasions, func(o Occasion) bool { return o.Event == event })
+}
+
+// SteadyWrite draws a class of writes that a client keeps sending, each as likely as the others. It returns "" if there is none.
+func (a *Activity) SteadyWrite(client int, key rng.Key) string {
+	var classes []string
+	for _, o := range a.Occasions {
+		if o.Writes && slices.Contains(o.Clients, client) && a.isSteady(o, window{0, a.Duration}) {
+			classes = append(classes, o.Class)
+		}
+	}
+	if classes == nil {
+		return ""
+	}
+	return rng.Pick(key, classes...)
 }
 
 func (a *Activity) stepOf(at clock.Span) int { return int(max(0, at) / a.Step) }

@@ -174,7 +174,7 @@ func (w World) aimTrigger(c fault.Clause, key rng.Key) fault.Clause {
 	}
 	switch {
 	case len(able) > 0:
-	case c.Of == fault.Restarted(): // the counts leave out what a server does while it starts
+	case c.Of == fault.Restarted(), c.Of == fault.Upgraded(): // the counts leave out what a server does while it starts
 	case c.Of == fault.NewLeader():
 		c.On, c.Nth = fault.OnEstablished, 1
 	default:

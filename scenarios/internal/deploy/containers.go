@@ -63,7 +63,7 @@ func (s *System) Images() (all []*container.Image) {
 	}
 	containers := slices.Clone(s.Tools)
 	for _, r := range s.Roles {
-		containers = append(containers, r.Containers...)
+		containers = slices.Concat(containers, r.Containers, r.PreviousContainers)
 	}
 	for _, c := range containers {
 		if !slices.Contains(all, c.Image) {

@@ -82,6 +82,10 @@ type Role struct {
 	DependsOn  []string  // the roles that are ready before it starts
 	Sequential bool      // each process starts when the one before it is ready
 
+	// These replace Init and Containers for its previous version, if it has them.
+	PreviousInit       []string
+	PreviousContainers container.Group
+
 	InitScript, ReadyScript, TaskScript *Script // as those of a System
 
 	Volumes []Volume
@@ -123,7 +127,7 @@ func (s *System) ShowsReadiness() bool { return s.Ready != nil || s.ReadyAt != n
 // HasSteps reports whether a start involves more than starting all servers at once.
 func (s *System) HasSteps() bool {
 	return s.Setup != nil || s.HasContainerServers() || s.ShowsReadiness() || slices.ContainsFunc(s.Roles, func(r Role) bool {
-		return r.Dependency || r.Init != nil || r.ShowsReadiness() || len(r.DependsOn) > 0
+		return r.Dependency || r.Init != nil || r.PreviousInit != nil || r.ShowsReadiness() || len(r.DependsOn) > 0
 	})
 }
 
@@ -134,7 +138,7 @@ func (s *System) StartsUnchecked() bool {
 	}
 	return !slices.ContainsFunc(s.Roles, func(r Role) bool {
 		waits := slices.ContainsFunc(r.DependsOn, func(other string) bool { return other != ZooKeeper })
-		return waits || r.Init != nil || r.ShowsReadiness()
+		return waits || r.Init != nil || r.PreviousInit != nil || r.ShowsReadiness()
 	})
 }
 

@@ -15,6 +15,9 @@ import (
 
 // Archives are the class-data archives of a scenario's Java programs, by role.
 type Archives struct {
+	// Previous has those of the previous versions, if the plan starts on them.
+	Previous *Archives
+
 	ofHosts   map[string]*program.Archives
 	ofModules map[string]*program.Archives // those that need no training run
 	ofImages  map[string]*program.ImageArchive

@@ -44,20 +44,12 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 		verbatim := *role.Command
 		verbatim.Verbatim, role.Command = true, &verbatim
 	}
-	p, err := programOf(role, at, d.plan.Rules.TimeZone, d.scenario.View)
-	if err != nil {
-		panic("deployment: a command that was admitted cannot run any more: " + err.Error())
-	}
+	p := d.prepare(spec, role, at, d.options.Archives)
 	if d.options.Launcher == nil {
-		d.options.Archives.apply(role.Name, p, &d.plan.Rules, spec.Index > 0)
-		d.warnOfDebugger(p)
 		cover.Instrument(p)
 	}
-	p.WarmsUp = d.warmsUp() && slices.Contains(d.scenario.System.CalledRoles(), role.Name)
-	if !d.plan.Rules.PytestHidesErrors && slices.Contains(p.Args, "--zoobreak-inner") {
-		p.Env = append(slices.Clip(p.Env), "ZOOBREAK_PRINTS_ERRORS=1") // each write can switch threads, so the plan decides
-	}
 	c := d.config(spec, role, p)
+	d.addPrevious(&c, spec, role, at)
 	if spec.Supervisor != nil {
 		d.supervise(&c, spec, role)
 	}
@@ -90,6 +82,7 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 		return g
 	}
 	g := trap.New(c)
+	d.sim.AddRestartable(spec.Index, restartable{g, d, role.Name})
 	switch d.guests, d.roles = append(d.guests, g), append(d.roles, role.Name); {
 	case spec.Index > 0:
 		d.clients = append(d.clients, g)
@@ -99,6 +92,23 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 		d.servers = append(d.servers, g)
 	}
 	return &commandGuest{g}
+}
+
+// prepare returns what a process of the role runs.
+func (d *Deployment) prepare(spec guest.Spec, role resolved.Role, at place, archives Archives) *program.Program {
+	p, err := programOf(role, at, d.plan.Rules.TimeZone, d.scenario.View)
+	if err != nil {
+		panic("deployment: a command that was admitted cannot run any more: " + err.Error())
+	}
+	if d.options.Launcher == nil {
+		archives.apply(role.Name, p, &d.plan.Rules, spec.Index > 0)
+		d.warnOfDebugger(p)
+	}
+	p.WarmsUp = d.warmsUp() && slices.Contains(d.scenario.System.CalledRoles(), role.Name)
+	if !d.plan.Rules.PytestHidesErrors && slices.Contains(p.Args, "--zoobreak-inner") {
+		p.Env = append(slices.Clip(p.Env), "ZOOBREAK_PRINTS_ERRORS=1") // each write can switch threads, so the plan decides
+	}
+	return p
 }
 
 func (d *Deployment) config(spec guest.Spec, role resolved.Role, p *program.Program) trap.Config {

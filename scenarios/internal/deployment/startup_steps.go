@@ -232,6 +232,7 @@ func (d *Deployment) stepProgram(role resolved.Role, args []string, at place) *p
 	if args == nil {
 		return nil
 	}
+	role = d.atStart(role)
 	role.Command = &resolved.Command{Args: args, Env: role.Command.Env, Dir: role.Command.Dir, Files: role.Command.Files, Containers: role.Command.Containers.ForCommands()}
 	p, err := programOf(role, at, d.plan.Rules.TimeZone, d.scenario.View)
 	if err != nil {
@@ -242,6 +243,9 @@ func (d *Deployment) stepProgram(role resolved.Role, args []string, at place) *p
 
 // initialize runs the role's init step on the hosts of these processes, all at once.
 func (s *starter) initialize(r deploy.Role, numbers ...int) error {
+	if s.d.plan.Previous && r.PreviousInit != nil {
+		r.Init, r.InitScript = r.PreviousInit, nil
+	}
 	if r.Init == nil {
 		return nil
 	}

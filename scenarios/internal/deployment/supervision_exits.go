@@ -60,7 +60,7 @@ func (d *Deployment) faultsSoFar() (all []supervisor.Fault) {
 	for _, span := range d.log.FaultSpans() {
 		f := supervisor.Fault{From: span.On.At, Until: d.log.AfterBackoff(span.End()), Servers: d.serversHit(span.On)}
 		switch fault.Kind(span.On.Fault.Kind) {
-		case fault.Kill, fault.Restart, fault.PowerLoss, fault.Wipe, fault.Redeploy, fault.Restore:
+		case fault.Kill, fault.Restart, fault.PowerLoss, fault.Wipe, fault.Redeploy, fault.Restore, fault.Graceful, fault.Upgrade, fault.Rollback:
 			f.Stops = true
 		case fault.Pause, fault.Isolate, fault.Cut, fault.OneWay, fault.Halves, fault.Bridge, fault.Ring, fault.Scatter,
 			fault.Refuse, fault.HalfOpen, fault.Reset, fault.Move, fault.DNSFail, fault.DNSSlow:

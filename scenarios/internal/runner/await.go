@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 )
 
@@ -156,6 +157,9 @@ func (w *world) longBackoff() time.Duration {
 	}
 	return held.LongBackoff
 }
+
+// awaitDeploy runs past the plan's duration, until the graceful restarts are over.
+func (w *world) awaitDeploy() error { return w.passWhile(deployment.Forever, w.sim.Deploying) }
 
 // awaitScaledFaults runs past the plan's duration, until faults that were made longer have had their time.
 func (w *world) awaitScaledFaults() error {

@@ -108,7 +108,7 @@ func (w *world) connect(spec *guest.Spec) {
 }
 
 func isOptional(c fault.Clause) bool {
-	return c.Kind.IsOptional() && c.Kind != fault.SlowThread && c.Kind != fault.LostReply || awaitsLookup(c)
+	return c.Kind.IsOptional() && c.Kind != fault.SlowThread && c.Kind != fault.LostReply && !c.Kind.IsGraceful() || awaitsLookup(c)
 }
 
 func awaitsLookup(c fault.Clause) bool { return c.On == fault.OnLookup }

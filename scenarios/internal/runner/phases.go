@@ -24,7 +24,7 @@ func (w *world) phases() []phase {
 	d, guests := w.deployment, len(w.runtimes) > 0
 	return []phase{
 		{"start", always, []step{w.start}},
-		{"faults", always, []step{w.begin, w.checkSnapshot, w.awaitScaledFaults, w.awaitRetransmissions, instant(w.judgeFailover)}},
+		{"faults", always, []step{w.begin, w.checkSnapshot, w.awaitDeploy, w.awaitScaledFaults, w.awaitRetransmissions, instant(w.judgeFailover)}},
 		{"real time", w.options.RealTime != nil, []step{w.awaitRealStarts, w.endIfDecided}},
 		{"erase", w.options.EraseData, []step{w.eraseData}},
 		{"heal", always, []step{instant(w.followSessions), instant(w.reviveKilled), instant(w.demandProgress)}},

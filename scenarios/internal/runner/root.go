@@ -31,6 +31,9 @@ func (o Options) sessions(s *resolved.Scenario, p *resolved.Plan) iter.Seq[*tape
 	if s.Names != nil { // the processes have another environment
 		key.Root = ^key.Root
 	}
+	if p.Previous { // they are other programs
+		key.Root++
+	}
 	return o.Snapshots.Sessions(key, max(o.Shared, sharedWarmUp(p)))
 }
 

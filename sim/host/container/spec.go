@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
 )
@@ -38,6 +39,7 @@ type Spec struct {
 
 	HasInit    bool           // the program is not process 1
 	StopSignal syscall.Signal // as Linux numbers it
+	StopGrace  *time.Duration // from that signal to SIGKILL; nil: the default
 	Health     *Health        // may be nil
 	Ports      []uint16       // it is expected to listen on one of these
 	MayFinish  bool           // nothing restarts it after an exit with 0, so it may be a job of the start

@@ -39,6 +39,7 @@ const (
 	Unresolved                     // it has looked up Peer, which was stopped
 	ActedOn                        // an operator's command is aimed at it, or with Server 0 at none
 	AwaitHealth                    // it is to be checked anew, until it passes
+	AwaitReady                     // the same with all its checks, after a graceful restart
 
 	StartBegan     // the first start of the system begins
 	StartEnded     // it is over

@@ -139,6 +139,8 @@ func (s *Supervisor) stepServer(v *server, e Event) {
 		s.acted, v.actedOn = true, true
 	case AwaitHealth:
 		s.beginWatch(v, s.now)
+	case AwaitReady:
+		s.awaitReady(v)
 	}
 }
 

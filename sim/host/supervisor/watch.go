@@ -15,6 +15,7 @@ type watch struct {
 	checkAt      clock.Instant // when the next check is due, or the running one began
 	checkLimit   time.Duration
 	checking     bool
+	redeployed   bool   // the watch follows a graceful restart, and ends when the server is ready
 	stale        bool   // the running check is of an incarnation that has ended
 	failure      string // why it is not ready; empty if that is not known yet
 }
@@ -23,6 +24,16 @@ func (s *Supervisor) beginWatch(v *server, first clock.Instant) {
 	v.Watched, v.watchedSince, v.Ready = true, s.now, false
 	v.checkAt, v.checkLimit = first, s.Policy.CheckLimit
 }
+
+func (s *Supervisor) awaitReady(v *server) {
+	if v.hasCheck() && !s.recovering {
+		v.redeployed = true
+		s.beginWatch(v, s.now.Add(s.Policy.FirstCheck))
+	}
+}
+
+// AwaitsReady reports whether a server has yet to pass its checks after AwaitReady.
+func (s *Supervisor) AwaitsReady(server int) bool { return s.server(server).redeployed }
 
 func (s *Supervisor) watchIncarnation(v *server) {
 	switch {
@@ -104,7 +115,7 @@ func (s *Supervisor) mayCheck(v *server) bool {
 
 func (s *Supervisor) beginCheck(v *server) {
 	e := Effect{Kind: CheckHealth, Task: Watch, Server: v.number}
-	if s.recovering {
+	if s.recovering || v.redeployed {
 		e.Kind, e.Limit = CheckReady, v.checkLimit
 	}
 	v.checking, v.checkAt = true, s.now
@@ -117,6 +128,9 @@ func (s *Supervisor) checked(v *server, r Result) {
 		v.checkLimit *= 2
 	}
 	switch waited := s.now.Sub(v.watchedSince); {
+	case !s.recovering && v.redeployed:
+		v.redeployed, v.Watched = !v.Ready, !v.Ready
+		v.checkAt = s.now.Add(s.Policy.StartPause.After(waited))
 	case !s.recovering:
 		s.noteHealth(v)
 		v.checkAt = s.now.Add(s.Policy.StartPause.After(waited))

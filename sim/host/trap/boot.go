@@ -61,10 +61,14 @@ func (h *host) finishBoot() {
 
 // bootName tells apart the boots of a start-up's hosts.
 func (h *host) bootName() string {
-	if h.boot != nil {
-		return fmt.Sprint(h.guest.config.HostName, " ", h.guest.machine.Incarnation)
+	name := h.guest.config.HostName
+	if h.guest.runsPrevious() {
+		name += " previous"
 	}
-	return h.guest.config.HostName
+	if h.boot != nil {
+		return fmt.Sprint(name, " ", h.guest.machine.Incarnation)
+	}
+	return name
 }
 
 // bootKey is the source of a boot's randomness.

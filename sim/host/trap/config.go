@@ -35,8 +35,9 @@ type Config struct {
 	Date     time.Time    // what its wall clock shows at the start of the run
 	// Launcher, if set, runs the program as a plain process.
 	Launcher Launcher
-	// Upgraded, if set, replaces Program after the first incarnation.
-	Upgraded *program.Program
+	// Previous, if set, runs in place of Program until SelectVersion, or with UpgradesAtRestart only in the first incarnation.
+	Previous          *program.Program
+	UpgradesAtRestart bool
 	// Ensemble names the variable that has the connect string, if the world has ZooKeeper's servers.
 	Ensemble string
 	// Volumes are the file systems that it shares with other guests.

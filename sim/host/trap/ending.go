@@ -110,6 +110,7 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 func (g *Guest) endIncarnation(hasLostZooKeeper bool) {
 	g.release()
 	switch {
+	case g.endRestart(false):
 	case g.isServer():
 		g.machine.Record.Do(record.Exited{})
 	case hasLostZooKeeper && g.config.Restart != nil:

@@ -37,14 +37,14 @@ func (g *Guest) noteExpectedExit(how Exit, wasTold bool, f history.ProcessFailur
 // noteExitOnRequest makes a fact of a client's failure. It only notes that of a server, whose facts say whether it is down.
 func (g *Guest) noteExitOnRequest(how Exit, f history.ProcessFailure) {
 	last := g.sinceRequest(f)
-	crash := recorded.ProvokedCrash{After: recorded.ToldToStop, Main: true}
+	crash := recorded.ProvokedCrash{After: g.request(), Main: true}
 	isNormal := (how == Exit{} || g.endsOfStopSignal(how)) && !strings.HasPrefix(last.Message, lines.UncaughtInMain)
 	switch {
 	case isNormal, g.hung:
 	case g.isServer() || how.Signal == 0 && g.wasCaught(last):
 		g.provoke(crash, last)
 	default:
-		last.After = recorded.ToldToStop
+		last.After = g.request()
 		g.fail(last)
 		g.placeCrash(last)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 	"github.com/zoobreak/zoobreak/sim/host/trap/lines"
 )
@@ -127,6 +128,9 @@ func answerTo(a record.Access, t *record.Task) string {
 func (g *Guest) fail(f history.ProcessFailure) {
 	if !g.displacesException(f) {
 		g.noteReported(f)
+	}
+	if g.restarting != nil && !g.isServer() && f.Kind == history.DeclaredFailure { // it may be the final check of a client
+		f.After = recorded.Redeployed
 	}
 	g.blame(&f)
 	g.machine.Record.Do(record.Fact{Kind: history.ProcessFailed, Guest: &history.Guest{Failure: &f}})

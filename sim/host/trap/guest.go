@@ -1,7 +1,6 @@
 package trap
 
 import (
-	"cmp"
 	"net/netip"
 	"slices"
 	"syscall"
@@ -24,18 +23,19 @@ import (
 
 // Guest is the program on one simulated machine, through all its incarnations.
 type Guest struct {
-	config  Config
-	kernel  *kernel.Kernel
-	actor   kernel.Actor
-	clock   *simclock.Clock
-	storage storage
-	stopped bool         // it has been told to stop
-	overran bool         // it had to finish, or the probe to succeed, and did not in time
-	attempt *record.Call // the probe's current one
-	calls   uint64
-	sigterm bool              // it was still running when it was told to stop
-	divert  func(line string) // if set, takes all output: see Stacks
-	branch  *rng.Key          // nil until Reseed
+	config   Config
+	kernel   *kernel.Kernel
+	actor    kernel.Actor
+	clock    *simclock.Clock
+	storage  storage
+	stopped  bool         // it has been told to stop
+	overran  bool         // it had to finish, or the probe to succeed, and did not in time
+	attempt  *record.Call // the probe's current one
+	calls    uint64
+	sigterm  bool              // it was still running when it was told to stop
+	divert   func(line string) // if set, takes all output: see Stacks
+	branch   *rng.Key          // nil until Reseed
+	versions versions
 	conduct
 	script   scriptWatch
 	commands commandTally
@@ -54,7 +54,8 @@ type Guest struct {
 	machine    *machine.Machine
 	host       incarnation // nil before the first start
 	alive      bool
-	step       *Step // runs in place of the program
+	restarting func(killed bool) // set from the stop signal of a graceful restart until its end
+	step       *Step             // runs in place of the program
 	ports      []dialedPort
 	dialers    map[*socket.Socket]string // the Go package behind each pending connection to ZooKeeper
 	taps       []*tap
@@ -104,6 +105,9 @@ func (g *Guest) Calls() uint64 { return g.calls }
 func New(c Config) *Guest {
 	m := c.Machine
 	g := &Guest{config: c, kernel: m.Kernel}
+	if c.Previous != nil {
+		g.versions, g.config.Program = versions{own: c.Program, next: c.Previous}, c.Previous
+	}
 	g.clock = simclock.New(m.Kernel, m.Host.Name(), nil, func() { g.host.run() })
 	g.actor = m.Kernel.Register("program "+m.Record.Name, g)
 	g.reader = lines.NewReader(c.Program.Patterns, g.isServer())
@@ -153,8 +157,8 @@ func (g *Guest) Start() {
 	}
 	if g.host != nil {
 		g.machine, g.reader, g.ports = g.machine.Next(), g.reader.Next(), nil
-		g.config.Program = cmp.Or(g.config.Upgraded, g.config.Program)
 	}
+	g.beginVersion()
 	g.waitsSince, g.tests, g.signalled = clock.Never, lines.TestReport{}, nil
 	g.output, g.refusals, g.breaks, g.startedAt = tail{}, nil, nil, g.kernel.Now()
 	g.dialers = map[*socket.Socket]string{}
@@ -249,6 +253,7 @@ func (g *Guest) Kill() {
 	g.alive = false
 	g.machine.Record.Kill()
 	g.release()
+	g.endRestart(true)
 }
 
 func (g *Guest) release() {

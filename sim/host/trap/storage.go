@@ -36,12 +36,14 @@ func (g *Guest) install() {
 }
 
 // InstallFiles puts the program's files on the disk, if they belong there. The disk must be empty.
-func (g *Guest) InstallFiles() {
-	p, disk := g.config.Program, g.config.Machine.Disk
+func (g *Guest) InstallFiles() { g.installFiles(g.config.Program.Files) }
+
+func (g *Guest) installFiles(files []program.File) {
+	disk := g.config.Machine.Disk
 	if disk == nil {
 		return
 	}
-	for _, f := range p.Files {
+	for _, f := range files {
 		if path.IsAbs(f.Name) {
 			continue
 		}

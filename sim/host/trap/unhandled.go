@@ -35,8 +35,8 @@ func (g *Guest) unhandled() *unhandled.List {
 func (g *Guest) moment() unhandled.Moment {
 	m := unhandled.Moment{At: g.kernel.Now()}
 	switch {
-	case g.stopped || g.endsOnRequest(Exit{}):
-		m.After = recorded.ToldToStop
+	case g.stopped || g.restarting != nil || g.endsOnRequest(Exit{}):
+		m.After = g.request()
 	case g.host.diskFailed():
 		m.After = recorded.DiskFailed
 	}

@@ -14,11 +14,11 @@ import (
 
 // appliedKeys have their effect, or checkValues refuses the values that would not.
 var appliedKeys = strings.Fields(`- #extensions name profiles extends image platform pull_policy entrypoint command environment env_file user working_dir
-	init restart stop_signal healthcheck depends_on deploy scale volumes tmpfs configs secrets hostname domainname container_name networks links extra_hosts`)
+	init restart stop_signal stop_grace_period healthcheck depends_on deploy scale volumes tmpfs configs secrets hostname domainname container_name networks links extra_hosts`)
 
 // ignoredKeys concern the real machine, its privileges and its resources, or the tools around Compose.
 var ignoredKeys = strings.Fields(`ports expose build dockerfile develop attach pull_refresh_after network_mode ipc
-	annotations labels label_file logging log_driver log_opt stdin_open tty stop_grace_period read_only
+	annotations labels label_file logging log_driver log_opt stdin_open tty read_only
 	cap_add cap_drop privileged security_opt group_add userns_mode runtime isolation cgroup cgroup_parent sysctls ulimits pids_limit
 	blkio_config cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpus cpuset cpu_shares storage_opt volume_driver
 	mem_limit mem_reservation memswap_limit mem_swappiness oom_kill_disable oom_score_adj shm_size dns dns_opt dns_search mac_address`)

@@ -187,6 +187,7 @@ func setProcess(spec *container.Spec, s types.ServiceConfig) (key string, err er
 	if _, err := spec.Account(); err != nil {
 		return "user", err
 	}
+	spec.StopGrace = (*time.Duration)(s.StopGracePeriod)
 	if err := spec.SetStopSignal(s.StopSignal); err != nil {
 		return "stop_signal", err
 	}

@@ -65,6 +65,32 @@ func (d *Disk) Overlay(lower Lower, origin, home string) {
 	}
 }
 
+// ForgetLower precedes an Overlay whose Lower has other files, and needs a disk that is not mounted. It drops the nodes that only
+// stand for files of the former one, so that their names are looked up again. What programs have written or removed stays so.
+func (d *Disk) ForgetLower() {
+	if d.lower != nil {
+		d.top.forgetLower()
+	}
+}
+
+func (dir *node) forgetLower() {
+	for name, existed := range dir.looked { //tidy:order-free each name is decided by itself
+		n := dir.entries[name]
+		if n != nil && n.kind == directory {
+			n.forgetLower()
+		}
+		isInherited := n != nil && n.real && n.origin == dir.originOf(name) && dir.persisted[name] == n
+		switch {
+		case isInherited && (n.kind != directory || !n.altered && len(n.entries)+len(n.persisted)+len(n.looked) == 0):
+			delete(dir.entries, name)
+			delete(dir.persisted, name)
+			delete(dir.looked, name)
+		case n == nil && !existed:
+			delete(dir.looked, name)
+		}
+	}
+}
+
 func (d *Disk) attachLower() {
 	if d.home != "" {
 		d.top = d.blankNode(directory, 0o755)

@@ -1,0 +1,161 @@
+package main_test
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/netns"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
+	ti "github.com/zoobreak/zoobreak/internal/testkit/testimage"
+)
+
+func TestTheDeployExample(t *testing.T) {
+	zoobreak := inCluster(t, "../deploy", "/usr/lib/python3/dist-packages/kazoo")
+	if zoobreak == nil {
+		return
+	}
+	const oneStrongSeed = "ZOOBREAK_WITHOUT=thorough,pauses"
+	r := zoobreak(oneStrongSeed, "hunt", "--seeds", "1", "--workers", "1", "--out", t.TempDir(),
+		"--previous", "python3 counter_v1.py", "--", "python3", "counter_v2_wrong.py")
+	assert.Equal(t, 1, r.code, r.err)
+	for _, want := range []string{"ValueError", "restarts as the new version", "[previous]", "[new]", "The failure needs the upgrade:", "--previous"} {
+		assert.Contains(t, r.out, want)
+	}
+	for file, code := range map[string]int{"wrong.yaml": 1, "counter.yaml": 0} {
+		r = zoobreak(oneStrongSeed, "hunt", "--seeds", "1", "--workers", "1", "--shrink", "0", "--out", t.TempDir(), file)
+		assert.Equal(t, code, r.code, r.out+r.err)
+	}
+}
+
+// stoppingServer keeps a format on its disk. Its arguments are its version, and what is wrong with it.
+const stoppingServer = `import os, signal, socket, sys, threading, time
+version, flaw = sys.argv[1:]
+stop, clients = threading.Event(), []
+if flaw != "dies-at-once":
+    signal.signal(signal.SIGTERM, lambda *_: stop.set())
+if flaw == "crashes":
+    threading.Timer(1, lambda: print("zoobreak: fail it is broken", flush=True)).start()
+if version == "1" and os.path.exists("/simdisk/v2"):
+    sys.exit("unknown format")
+if flaw == "one-way":
+    open("/simdisk/v2", "w").close()
+server = socket.create_server(("", 8080))
+def serve():
+    while True:
+        clients.append(server.accept()[0])
+threading.Thread(target=serve, daemon=True).start()
+stop.wait()
+if flaw == "hangs":
+    threading.Event().wait()
+if flaw == "slow":
+    time.sleep(60)
+if flaw == "waits-for-clients":
+    for c in clients:
+        try:
+            c.recv(1)
+        except OSError:
+            pass
+if flaw == "mistake":
+    None.close()
+assert flaw != "final-check"
+`
+
+const idleClient = `
+  - {name: user, command: [bash, -c, 'while :; do exec 3<>/dev/tcp/service1/8080 && read <&3; sleep 1; done']}
+faults: {spare: user}`
+
+// huntDeploy runs strong seeds of a server, which has a previous version unless that flaw is empty.
+func huntDeploy(t *testing.T, flaw, previousFlaw string, flags ...string) result {
+	dir := t.TempDir()
+	file := "probe: bash -c 'exec 3</dev/tcp/service1/8080'\nroles:\n  - {name: service, server: true, disk: true, ready: 8080, command: python3 -S s.py 2 " + flaw
+	if previousFlaw != "" {
+		file += ", previous: python3 -S s.py 1 " + previousFlaw
+	}
+	if file += "}"; flaw == "waits-for-clients" {
+		file += idleClient
+	}
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "s.py"), []byte(stoppingServer), 0o666))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "s.yaml"), []byte(file), 0o666))
+	c := exec.Command(binary, append([]string{"hunt", "s.yaml", "--seeds", "1", "--workers", "1", "--shrink", "0"}, flags...)...)
+	c.Dir, c.Env = dir, slowtest.ShortEnv("PATH=/usr/bin:/bin", "XDG_CACHE_HOME="+dir, "ZOOBREAK_WITHOUT=thorough")
+	return run(t, c)
+}
+
+func TestWhatAProcessDoesInAGracefulRestartIsJudged(t *testing.T) {
+	if enterLibrary(t, []string{"/usr/bin/python3"}) == nil {
+		return
+	}
+	const killed = "after its stop signal, and was killed"
+	for _, c := range []struct {
+		flaw string
+		code int
+		says string
+	}{
+		{"dies-at-once", 0, ""}, {"final-check", 0, ""}, {"slow", 0, killed}, {"waits-for-clients", 0, killed},
+		{"hangs", 1, "rule process-hang"}, {"mistake", 1, "AttributeError"},
+	} {
+		r := huntDeploy(t, c.flaw, "")
+		assert.Equal(t, c.code, r.code, "%s: %s%s", c.flaw, r.out, r.err)
+		assert.Contains(t, r.out+r.err, c.says, c.flaw)
+		assert.Equal(t, c.says == killed, c.code == 0 && strings.Contains(r.out+r.err, killed), c.flaw)
+	}
+	assert.Zero(t, huntDeploy(t, "hangs", "", "--without", "graceful").code)
+}
+
+func TestAFindingSaysWhichVersionsItNeeds(t *testing.T) {
+	if enterLibrary(t, []string{"/usr/bin/python3"}) == nil {
+		return
+	}
+	r := huntDeploy(t, "one-way", "none")
+	assert.Equal(t, 1, r.code, r.out+r.err)
+	assert.Contains(t, r.out, "needs the upgrade and a rollback. If this upgrade is one-way on purpose, set without=rollback")
+	r = huntDeploy(t, "one-way", "none", "--without", "rollback")
+	assert.Zero(t, r.code, r.out+r.err)
+
+	r = huntDeploy(t, "mistake", "mistake")
+	assert.Equal(t, 1, r.code, r.out+r.err)
+	assert.Contains(t, r.out, "The failure does not need the upgrade")
+
+	for _, flaw := range []string{"crashes", "hangs"} {
+		r = huntDeploy(t, "none", flaw)
+		assert.Equal(t, 2, r.code, r.out+r.err)
+		assert.Contains(t, r.out+r.err, "1 of 1 deploys have tested nothing: the previous version breaks process-")
+	}
+}
+
+func TestAnUpgradeChangesTheImageAndKeepsTheData(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	p := newImageProject(t, map[string]string{
+		"compose.yaml": "services:\n  app: {image: app:2, restart: always, stop_grace_period: 3s, environment: [OWN=kept]}\n",
+		"app.yaml":     "compose: compose.yaml\nroles: [{name: app, previous: {image: app:1}}]\n",
+	})
+	for version, start := range map[string]string{"1": "trap '' TERM; cat /only-2", "2": "cat /only-2 # a longer file"} {
+		script := start + "\necho $RELEASE >> /data; echo runs $OWN after $(cat /data).\nwhile :; do sleep 1; done\n"
+		files := ti.Layer{ti.File("start.sh", script), ti.File("only-"+version, "a file of "+version+"\n")}
+		config := ti.Config{Cmd: []string{"sh", "/start.sh"}, Env: []string{"PATH=/usr/bin:/bin", "RELEASE=v" + version}}
+		p.Tag(t, "app:"+version, ti.New(t, config, ti.Programs(t, "sh", "sleep", "cat"), files))
+	}
+	plan := map[string]any{
+		"version": 1, "scenario": "app", "service": "app", "guest_servers": true, "engine": 14, "servers": 1, "duration": "20s",
+		"session_timeout": "1s", "from_ready": true, "previous": true, "faults": []map[string]string{
+			{"kind": "upgrade", "who": "server 1", "at": "1s"}, {"kind": "rollback", "who": "server 1", "at": "1s", "after": "2s"},
+		},
+	}
+	text, err := json.Marshal(plan)
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(filepath.Join(p.dir, "plan.json"), text, 0o666))
+	out := p.expect(0, "run", "--plan", "plan.json", "--output", "app.yaml")
+	for _, want := range []string{"grace period of 3s", "a file of 2", "runs kept after v1 v2.", "runs kept after v1 v2 v1."} {
+		assert.Contains(t, out, want)
+	}
+}

@@ -1,0 +1,44 @@
+package container
+
+import (
+	"path"
+	"slices"
+)
+
+// WithImage returns the same service on another image. What the scenario or Compose has set stays, and what came from the former
+// image now comes from this one. The health check and the ports stay too, so that both versions are checked alike.
+func (s *Spec) WithImage(m *Image) (*Spec, error) {
+	fresh, err := New(m)
+	if err != nil {
+		return nil, err
+	}
+	former, _ := New(s.Image) // s was made from it
+	c := *s
+	c.Image, c.Root, c.Dirs = m, fresh.Root, slices.Concat(s.Dirs, fresh.Dirs)
+	c.Env = append(fresh.Env, slices.DeleteFunc(slices.Clone(s.Env), func(entry string) bool { return slices.Contains(former.Env, entry) })...)
+	if s.WorkDir == path.Clean(former.WorkDir) {
+		c.WorkDir = fresh.WorkDir
+	}
+	if s.User == former.User {
+		c.User = fresh.User
+	}
+	if s.StopSignal == former.StopSignal {
+		c.StopSignal = fresh.StopSignal
+	}
+	for _, b := range s.Binds {
+		if b.isImageVolume {
+			continue
+		}
+		if err := c.Mount(b.Source, b.Target); err != nil {
+			return nil, err
+		}
+	}
+	entrypoint := s.Image.Entrypoint
+	switch n := len(entrypoint); {
+	case slices.Equal(s.Args, slices.Concat(entrypoint, s.Image.Cmd)):
+		err = c.SetCommand(nil, nil)
+	case len(s.Args) >= n && slices.Equal(s.Args[:n], entrypoint):
+		err = c.SetCommand(nil, s.Args[n:])
+	}
+	return &c, err
+}
