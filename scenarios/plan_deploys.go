@@ -58,7 +58,7 @@ func (s *Service) hasRoles() bool { return s != nil && len(s.Roles) > 0 }
 // deployedRoles returns the roles that graceful restarts can reach, as the faults of the plan name their processes.
 func (d *draft) deployedRoles() (all []patterns.Deployed) {
 	s := d.scenario
-	if !s.unknownGuests {
+	if !s.unknownGuests || !d.kind.commands {
 		return nil
 	}
 	server := fault.Server

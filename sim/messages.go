@@ -10,13 +10,15 @@ import (
 
 // A connection can break inside a message. No protocol is known here, so a message is what a host sends in one write.
 
-func awaitsMessage(c fault.Clause) bool { return c.On == fault.OnSending || c.On == fault.OnReceiving }
+func awaitsMessage(c fault.Clause) bool {
+	return c.On == fault.OnSending || c.On == fault.OnReceiving || c.On == fault.OnUnusual
+}
 
 func (w *World) watchMessages() {
 	hooks := &w.Net.WriteHooks
 	hooks.BreakAt, hooks.Partial = nil, w.notePartial
-	if w.waiting.any(fault.OnSending, fault.OnReceiving) {
-		w.waiting.broken = map[int]recorded.PartialMessage{}
+	if w.waiting.any(fault.OnSending, fault.OnReceiving, fault.OnUnusual) {
+		w.waiting.broken, w.waiting.sizes = map[int]recorded.PartialMessage{}, map[sizeAt]int{}
 		hooks.BreakAt = w.messageSent
 	}
 }
@@ -27,6 +29,7 @@ func (w *World) messageSent(from, to *simnet.Host, size int) (arrived int) {
 	if from == to || sender.Index == 0 || receiver.Index == 0 {
 		return 0
 	}
+	w.countSize(receiver, size)
 	if w.beside.aimedAt && sender.Kind == "client" && receiver.Kind == "client" {
 		return 0
 	}
@@ -39,6 +42,26 @@ func (w *World) messageSent(from, to *simnet.Host, size int) (arrived int) {
 		w.waiting.broken[i] = recorded.PartialMessage{From: processOf(sender), To: processOf(receiver), Arrived: arrived, Size: size}
 	}
 	return arrived
+}
+
+// sizeAt is the messages of one size to a host. Size 0 stands for all of them.
+type sizeAt struct {
+	receiver fault.End
+	size     int
+}
+
+// countSize counts the event OnUnusual, if the message is one.
+func (w *World) countSize(receiver fault.End, size int) {
+	const rarity = 6
+	if !w.waiting.any(fault.OnUnusual) {
+		return
+	}
+	sizes, these, all := w.waiting.sizes, sizeAt{receiver, size}, sizeAt{receiver, 0}
+	sizes[these]++
+	sizes[all]++
+	if rarity*sizes[these] < sizes[all] {
+		w.happened(fault.OnUnusual, receiver)
+	}
 }
 
 // countMessage counts the event, and returns the clauses that it has triggered and that reset this very host.

@@ -21,6 +21,7 @@ type waiting struct {
 	applied []int64                // by server; kept only if somebody waits for unapplied
 
 	broken map[int]recorded.PartialMessage // by clause: the message inside which it has broken a connection
+	sizes  map[sizeAt]int                  // how many messages there were
 	terms  terms
 
 	beginNow func(clause int) // World.begin, which the table of imposers must not reach by name: that is a cycle

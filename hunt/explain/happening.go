@@ -134,7 +134,7 @@ func (b *Book) addTriggers() {
 			e.Commands = []Command{{"zoobreak hunt recipe-lock", "draws it, among others"}}
 		case c.AtCrashPoint():
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; HuntCluster draws it under zoobreak test"}}
-		case ofMessage, slices.Contains([]string{fault.OnRequest, fault.OnReplying, fault.OnReply, fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching}, x.Name):
+		case ofMessage, x.Name == fault.OnUnusual, slices.Contains([]string{fault.OnRequest, fault.OnReplying, fault.OnReply, fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching}, x.Name):
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; see docs/faults.md"}}
 		case x.Name == fault.OnHolding, x.Name == fault.OnStaying, x.Name == fault.OnWaiting, x.Name == fault.OnRacing, x.Name == fault.OnOutdated:
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; hunts of ZooKeeper clients draw it"}}

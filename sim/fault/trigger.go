@@ -40,6 +40,9 @@ const (
 	OnReceiving = "receiving"
 )
 
+// OnUnusual is OnReceiving for a message of a rare size. Amid polls and heartbeats, that is often the one which brings work.
+const OnUnusual = "unusual"
+
 var events = []Event{
 	{OnAcquire, "a client has acquired a lock, or declared that it leads", AClient},
 	{OnRelease, "a client has released a lock", AClient},
@@ -75,6 +78,7 @@ var events = []Event{
 	{OnStaying, "a client has held a lock or led for half as long again as the shortest term so far, and for a second or a quarter of a session", AClient},
 	{OnOutdated, "a write is on its way that a client of this follower is likely to read", AServer},
 	{OnLookup, "a guest asks the name server, which has not answered yet", AClient},
+	{OnUnusual, "a message is on its way to a host, and under a sixth of that host's messages have had its size", AServer | AClient},
 }
 
 // Events lists what a clause can wait for.

@@ -143,11 +143,11 @@ func (p *deployer) together(kind fault.Kind, processes []fault.Who) {
 	p.stay(time.Second, 2*time.Second)
 }
 
-// atWork aims a step at what its process does: a lock, a class of requests as for a kill, or else any message.
+// atWork aims a step at what its process does: a lock, a class of requests as for a kill, or else a message.
 func (p *deployer) atWork(c fault.Clause) fault.Clause {
 	key := p.key("work")
-	c.On, c.Nth = rng.Pick(key.Of("message"), fault.OnReceiving, fault.OnReceiving, fault.OnSending), 1+int(key.Of("nth").Below(4))
-	if c.On == fault.OnReceiving || key.Of("later").Chance(1, 2) { // a message takes up to 2 ms to arrive
+	c.On, c.Nth = rng.Pick(key.Of("message"), fault.OnUnusual, fault.OnUnusual, fault.OnReceiving, fault.OnSending), 1+int(key.Of("nth").Below(2))
+	if c.On != fault.OnSending || key.Of("later").Chance(1, 2) { // a message takes up to 2 ms to arrive
 		c.Extra = anyScale(key.Of("delay"), 3*time.Millisecond, 48*time.Millisecond)
 	}
 	if !p.hasActivity() || c.Who.Kind != fault.Client(1).Kind {

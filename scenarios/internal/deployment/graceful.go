@@ -1,6 +1,7 @@
 package deployment
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -22,7 +23,7 @@ func (r restartable) OutlastsGrace(period time.Duration) {
 	r.Explain(fmt.Sprintf("the program still runs after its grace period of %v, and is killed", period))
 	r.d.world.Warn(history.Warning{
 		Kind: warnings.FailureInDoubt, Subject: r.role + " needs SIGKILL",
-		Message: fmt.Sprintf("%s still ran %v after its stop signal, and was killed", r.d.hostNames()[r.Number()], period),
+		Message: fmt.Sprintf("%s still ran %v after its stop signal, and was killed", cmp.Or(r.d.hostNames()[r.Number()], history.ClientName(r.Number())), period),
 		Remedy:  "limit how long it waits for clients and servers when it stops, or give it a longer grace period in production",
 	})
 }
