@@ -16,7 +16,7 @@ import (
 	ti "github.com/zoobreak/zoobreak/internal/testkit/testimage"
 )
 
-func TestTheDeployExample(t *testing.T) {
+func TestAProgramIsUpgradedFromThePreviousOne(t *testing.T) {
 	zoobreak := inCluster(t, "../deploy", "/usr/lib/python3/dist-packages/kazoo")
 	if zoobreak == nil {
 		return
@@ -27,10 +27,6 @@ func TestTheDeployExample(t *testing.T) {
 	assert.Equal(t, 1, r.code, r.err)
 	for _, want := range []string{"ValueError", "restarts as the new version", "[previous]", "[new]", "The failure needs the upgrade:", "--previous"} {
 		assert.Contains(t, r.out, want)
-	}
-	for file, code := range map[string]int{"wrong.yaml": 1, "counter.yaml": 0} {
-		r = zoobreak(oneStrongSeed, "hunt", "--seeds", "1", "--workers", "1", "--shrink", "0", "--out", t.TempDir(), file)
-		assert.Equal(t, code, r.code, r.out+r.err)
 	}
 }
 

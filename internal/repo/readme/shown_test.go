@@ -49,6 +49,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 	"docs/reference/test-server.md":     {{"zoobreak serve", "TestOtherLanguages"}},
 	"docs/design/contributing.md":       {{"zoobreak hunt all", "TestHuntingAllScenarios"}},
 	"docs/checks.md":                    {{"zoobreak", "TestTheLockFileOfTheChecksPage"}},
+	"docs/deploys.md":                   {{"zoobreak hunt", "TestTheCommandsOfTheDeploysPage"}},
 	"docs/faults.md":                    {{"zoobreak", "TestTheCommandsOfTheFaultsPage"}},
 	"docs/findings.md": {
 		{"zoobreak replay", "TestTheReplaysOfTheFindingsPage"}, {"cd examples/etcd", "TestTheEtcdBugOfTheFindingsPage"}, {"cd examples", "TestTheReplaysOfTheFindingsPage"},
