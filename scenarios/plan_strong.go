@@ -15,7 +15,8 @@ import (
 
 // IsStrong reports whether a seed of the scenario is strong. That depends only on its number and on the test's settings.
 func IsStrong(s *Scenario, seed uint64) bool {
-	return HasStrongSeeds(s) && (s.isThorough() || defaults.IsStrongSeed(seed))
+	isEarlyInGo := s.Settings.Facts&settings.GoProgram != 0 && seed <= defaults.FirstStrongGoSeeds
+	return HasStrongSeeds(s) && (s.isThorough() || isEarlyInGo || defaults.IsStrongSeed(seed))
 }
 
 // HasStrongSeeds reports whether the first seeds are strong. It is false for a test that has turned off all default modes, even

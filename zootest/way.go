@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 	"github.com/zoobreak/zoobreak/zootest/internal/testcache"
@@ -21,14 +22,14 @@ import (
 
 // A World has two forms: all clients in one process, and each in its own. Unless the setting processes says which, the test runs
 //
-//   - in both, if both work: every seed in one process, and the strong ones as processes too;
+//   - in both, if both work: every seed in one process, and some strong ones as processes too;
 //   - as processes, if only that works;
 //   - in one process otherwise.
 //
 // first_runs.go finds out what works.
 
-// seedsAsProcesses is the default for a test that works only as processes, where a seed costs about ten times as much.
-const seedsAsProcesses = 32
+// The default numbers of seeds. The strong ones find most bugs, and as processes a seed costs about four times as much.
+const seedsWithStrongOnes, seedsAsProcesses = 100, 40
 
 // clientModes are the faults that clients in one process get only in tier B.
 var clientModes = []string{settings.Kills, settings.Pauses, settings.Clocks, settings.Slowness}
@@ -63,6 +64,9 @@ func (b blueprint) secondForm(t *testing.T) (*scenarios.Scenario, error) {
 func (h *goTest) chooseWay(ctx context.Context, b blueprint, workers func() *exec.Cmd) {
 	h.t.Helper()
 	h.together = h.scenario
+	if h.program != nil && scenarios.HasStrongSeeds(h.scenario) {
+		h.test.Front.Seeds = min(h.test.Front.Seeds, seedsWithStrongOnes)
+	}
 	if b.asProcesses == nil || h.settings.Processes {
 		return
 	}
@@ -104,9 +108,6 @@ func (h *goTest) chooseBy(runs *firstRuns, b blueprint) {
 	}
 	h.second = &hunt.SecondForm{Scenario: h.apart, Has: has, Replaces: runs.isUnfit, Required: has != nil && h.asksForClientFaults(b)}
 	h.test.Advice.Restarts = advice.Restarts
-	if has != nil && h.hasDefaultClientFaults() { // the second form has all of a strong seed, so this one is short
-		h.together.Settings.Without = append(slices.Clip(h.together.Settings.Without), settings.Thorough)
-	}
 }
 
 // seedsOfBothForms selects those that have faults which one process lacks. It returns nil if there are none.
@@ -114,10 +115,10 @@ func (h *goTest) seedsOfBothForms() func(seed uint64) bool {
 	switch x := h.apart.Settings; {
 	case guest.Exact || x.NoFaults:
 		return nil
-	case slices.ContainsFunc(clientModes, x.Has):
+	case slices.ContainsFunc(clientModes, x.Has), h.hasDefaultClientFaults() && x.Has(settings.Thorough):
 		return func(uint64) bool { return true }
-	case h.hasDefaultClientFaults():
-		return func(seed uint64) bool { return scenarios.IsStrong(h.apart, seed) }
+	case h.hasDefaultClientFaults(): // as many as in other languages
+		return defaults.IsStrongSeed
 	}
 	return nil
 }
@@ -202,7 +203,7 @@ func (h *goTest) describeWay() []string {
 	if h.second == nil || h.second.Has == nil {
 		return nil
 	}
-	which := "The strong seeds"
+	which := "For restarts and pauses, some seeds"
 	if asked := slices.DeleteFunc(slices.Clone(clientModes), func(mode string) bool { return !h.apart.Settings.Has(mode) }); len(asked) > 0 {
 		which = "For " + strings.Join(asked, " and ") + ", all seeds"
 	}

@@ -184,7 +184,7 @@ func TestWhatClientsShareIsNeitherBlindNorMisleading(t *testing.T) {
 	require.Regexp(t, `(?s)test-failed \[bug\].*zoobreak.tier A`, withStrongSeeds(t, t.TempDir(), "CountsHolders", false, "-zoobreak.seeds=1..1"))
 	require.Regexp(t, `Not tested: restarts .* they share table; run this test with zoobreak test`, withStrongSeeds(t, t.TempDir(), "HasAStandIn", true))
 	require.Regexp(t, `Not tested: restarts .*p\.Effect`, withStrongSeeds(t, t.TempDir(), "SharesMemory", true))
-	require.Contains(t, withStrongSeeds(t, t.TempDir(), "SharesInALaterLife", true), "The strong seeds also ran")
+	require.Contains(t, withStrongSeeds(t, t.TempDir(), "SharesInALaterLife", true), "some seeds also ran")
 }
 
 func TestPackageStateThatPanicsMakesClientsProcesses(t *testing.T) {

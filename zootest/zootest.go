@@ -121,7 +121,7 @@ func (w World) orDefault() World {
 }
 
 // Hunt runs the program on every client of the world, once for each seed. The seeds are fixed, so that a commit has one
-// verdict: 200 of them, or 20 under -short, unless flags choose others. Plans saved under testdata/zoobreak run first. The
+// verdict: 100 of them, or 20 under -short, unless flags choose others. Plans saved under testdata/zoobreak run first. The
 // test fails at the first failure, which is shrunk and replayed.
 //
 // A first run without faults decides whether the clients share a process, are processes, or both: see the package's overview.

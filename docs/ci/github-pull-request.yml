@@ -1,4 +1,4 @@
-# For each pull request: the saved plans and the same 200 seeds, so the verdict depends only on the commit.
+# For each pull request: the saved plans and the same seeds, so the verdict depends only on the commit.
 # A failure is annotated at the test's line, and its report is uploaded as an artifact.
 name: coordination
 on:

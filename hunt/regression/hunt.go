@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
 )
 
@@ -73,7 +74,9 @@ func (r *Result) huntForFramework(ctx context.Context, c hunt.Config) (err error
 	}
 	for _, w := range s.Warnings {
 		w.Scenario = "" // a test has only one
-		r.Warnings = append(r.Warnings, w)
+		if w.Kind != warnings.HabitWeakened || len(s.Found) == 0 { // one bug can weaken many habits, whose notes would bury it
+			r.Warnings = append(r.Warnings, w)
+		}
 	}
 	for _, p := range r.Plans {
 		s.Summary.AddPlan(p.Exact)
