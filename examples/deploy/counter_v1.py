@@ -7,7 +7,7 @@ from kazoo.client import KazooClient
 from kazoo.exceptions import KazooException
 
 zk = KazooClient(os.environ["ZOOKEEPER"], timeout=4)
-zk.start(timeout=600)
+zk.start_async().wait()
 while True:
     try:
         zk.ensure_path("/count")
