@@ -24,7 +24,7 @@
 // Each of 100 seeds draws a plan of faults, and checkers examine the history of its run. If a rule is violated, the test
 // fails with a timeline, and saves a shrunk plan under testdata/zoobreak. Commit that plan: it runs first from then on.
 //
-// Under plain go test the clients share one process, where a replay can occasionally differ. On Linux the strong seeds also run
+// Under plain go test the clients share one process, where a replay can occasionally differ. On Linux some strong seeds also run
 // with each client in a process of its own, which can be killed and paused. A test that works only so, because a library dials by
 // itself, has package state or stalls on a mutex, runs 40 seeds as processes. One whose clients share memory stays in one process.
 //

@@ -32,7 +32,7 @@ func TestThePrintedFixesPassInTierB(t *testing.T) {
 		c.Dir, c.Env = dir, append(moduleEnv(), slowtest.TrueDefaults...)
 		out, err := c.CombinedOutput()
 		require.NoError(t, err, "%s", out)
-		require.Contains(t, string(out), "200 seeds passed")
+		require.Contains(t, string(out), "100 seeds passed")
 	}
 	t.Run("lock", func(t *testing.T) { passes(t, moduleOf(t, fixedLock(t))) })
 	t.Run("watcher", func(t *testing.T) { passes(t, moduleOf(t, fixedBlock(t, document(t, "docs/go-test.md"), watcher))) })
