@@ -352,7 +352,6 @@ settings:
 docs:
 	E2E_TESTS=1 go test -count=1 ./internal/repo/readme -run=Course -rewrite
 	go test -count=1 ./sim/host/trap -run=ReferencePage -rewrite
-	go test -count=1 ./scenarios/faults/patterns -run=Manual -rewrite
 
 bench:
 	go test -run '^$$' -bench . -benchmem -cpu 1 $(BENCH_PACKAGES)

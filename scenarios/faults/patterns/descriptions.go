@@ -1,7 +1,6 @@
 package patterns
 
 import (
-	"regexp"
 	"strings"
 )
 
@@ -28,10 +27,7 @@ func Descriptions() (all []Description) {
 }
 
 func descriptionOf(name, summary string, needs []Need) Description {
-	link := regexp.MustCompile(`\[([^]]*)\]\([^)]*\)`)
-	plain := func(markdown string) string {
-		return strings.ReplaceAll(link.ReplaceAllString(markdown, "$1"), "`", "")
-	}
+	plain := func(text string) string { return strings.ReplaceAll(text, "`", "") }
 	d := Description{Name: name, Summary: plain(summary)}
 	for _, n := range needs {
 		if n.Text != "" {

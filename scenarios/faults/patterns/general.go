@@ -12,7 +12,7 @@ import (
 var basic = &Pattern{
 	Name: "basic",
 	Summary: "One to `faults.max` (6) faults of a random subset of the kinds, at random times or triggers. " +
-		"In a cluster, often some at [crash points](#crash-points) too.",
+		"In a cluster, often some at crash points too.",
 	Needs: []Need{needsFaults},
 	Share: always,
 	Draw:  drawBasic,

@@ -25,7 +25,7 @@ func DeploysAtEnsemble(seed uint64) bool { return seed%2 == 1 }
 
 var graceful = &Pattern{
 	Name: "graceful",
-	Summary: "Real processes are [restarted gracefully](../deploys.md): in turn and in the middle of their work, " +
+	Summary: "Real processes are restarted gracefully: in turn and in the middle of their work, " +
 		"all of a role at once, or while ZooKeeper or their servers are away.",
 	Needs: []Need{{"", func(s *System) bool { return s.Strong }}, needsDefaults, needsFaults, {"real processes with kills", func(s *System) bool {
 		return len(s.processesOf(hasKills)) > 0

@@ -8,7 +8,7 @@ import (
 
 var oneSidedReset = &Pattern{
 	Name: "one-sided-reset",
-	Summary: "Twice, the connections of a host are [reset at the end that dialed](#a-reset-that-one-end-sees), and the other end keeps them " +
+	Summary: "Twice, the connections of a host are reset at the end that dialed, and the other end keeps them " +
 		"for 5 to 10 s. The servers take turns. With only ZooKeeper's servers, it hits a client, and begins after seed 20.",
 	Needs: []Need{needsFaults, needsPeers, needsKind(fault.Reset), {"your programs", reachesPrograms}},
 	Share: oneIn(5),

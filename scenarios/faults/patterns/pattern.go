@@ -13,7 +13,7 @@ import (
 // Pattern is a row of the table: one named way to draw faults.
 type Pattern struct {
 	Name    string
-	Summary string // for the manual, in Markdown
+	Summary string // for the commands list and explain
 	Needs   []Need // it applies to a system that meets all of them
 	Share   Share
 	// Unless is a pattern whose seeds this one leaves alone, if that applies. Share is then one of the remaining seeds.

@@ -15,7 +15,7 @@ import (
 
 var storm = &Pattern{
 	Name:    "storm",
-	Summary: "A series of [episodes](#during-recovery) replaces the basic faults.",
+	Summary: "A series of episodes replaces the basic faults.",
 	Needs:   []Need{needsCluster, needsDefaults, needsTargets},
 	Share:   oneIn(3),
 	Draw: func(d *Draft) {
@@ -32,7 +32,7 @@ const episodesPerStorm = 8
 
 var oneEpisode = &Pattern{
 	Name:    "episode",
-	Summary: "One [episode](#during-recovery), in the first half of the run.",
+	Summary: "One episode, in the first half of the run.",
 	Needs:   []Need{needsCluster, needsTargets},
 	Share:   oneIn(2),
 	Unless:  storm,

@@ -20,7 +20,7 @@ import (
 const Stops = "stops"
 
 var stops = thoroughPattern(Stops,
-	"Clients are [stopped at steps](#stopping-a-client-at-a-step), while sessions end and processes restart. "+
+	"Clients are stopped at steps, while sessions end and processes restart. "+
 		"Most further runs continue from a step of the one before.",
 	always, stopAtSteps, needsEnsembleClients)
 

@@ -24,11 +24,11 @@ var custom = &Pattern{
 }
 
 var clientPauses = storyRow("pauses", always, []fault.Kind{fault.Pause},
-	"Up to three pauses, of clients too, as in a long garbage collection. A client mostly stops [at a lock or a request](#aiming-kills-and-pauses). "+
+	"Up to three pauses, of clients too, as in a long garbage collection. A client mostly stops at a lock or a request. "+
 		"With `thorough`, some seeds also pause a new holder for longer than its session.")
 
 var clientKills = storyRow("kills", always, CrashKinds,
-	"Up to three times a client is killed or loses power, mostly [at a lock or a write](#aiming-kills-and-pauses). It starts again, unless it has ended. "+
+	"Up to three times a client is killed or loses power, mostly at a lock or a write. It starts again, unless it has ended. "+
 		"Its pending operations stay undecided.")
 
 var clientClocks = storyRow("clocks", always, defaults.ClockKinds,

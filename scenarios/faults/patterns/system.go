@@ -73,7 +73,7 @@ type Action struct {
 
 // Need is a condition under which a pattern applies.
 type Need struct {
-	Text string // for the manual; empty if the section that lists the pattern implies it
+	Text string // for the command explain; empty if it goes without saying
 	Met  func(*System) bool
 }
 

@@ -9,7 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// section is a part of the table, and one group of rows in the manual.
+// section is a part of the table.
 type section struct {
 	name string
 	rows []*Pattern

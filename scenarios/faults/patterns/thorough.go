@@ -11,7 +11,7 @@ import (
 
 // These patterns go beyond the contract of a short seed. Each has a run of its own, so a seed keeps its default runs.
 
-var needsThorough = Need{"", func(s *System) bool { return s.Thorough }}
+var needsThorough = Need{"`thorough`", func(s *System) bool { return s.Thorough }}
 
 // With these shares, the first strong seeds miss no pattern.
 var oncePerTest, twicePerTest = oneIn(defaults.FirstStrongSeeds), oneIn(defaults.FirstStrongSeeds / 2)

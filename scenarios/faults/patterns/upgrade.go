@@ -17,7 +17,7 @@ var upgrade = upgradeRow(always, true, upgradeRow(oneIn(7), false, nil))
 func upgradeRow(share Share, strong bool, further *Pattern) *Pattern {
 	return &Pattern{
 		Name: Upgrade,
-		Summary: "The run starts on the previous version, and [deploys the new one](../deploys.md#the-deploys). " +
+		Summary: "The run starts on the previous version, and deploys the new one. " +
 			"Each strong seed has such a run, and one in 7 of the others.",
 		Needs: []Need{{"", func(s *System) bool { return s.Strong == strong }}, needsFaults, {"`previous`", func(s *System) bool {
 			return len(s.processesOf(hasPrevious)) > 0

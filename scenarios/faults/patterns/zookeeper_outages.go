@@ -9,7 +9,7 @@ import (
 
 var longCut = &Pattern{
 	Name: "long-cut",
-	Summary: "For one to three minutes, which [outlasts the retries](#an-outage-that-outlasts-the-retries) of libraries, " +
+	Summary: "For one to three minutes, which outlasts the retries of libraries, " +
 		"all clients are cut off, or one at a request, or the servers are down. With `thorough`, further seeds cut them off during a recovery.",
 	Needs:  []Need{needsZooKeeper, needsDefaults, needsFaults, needsClients, needsKind(fault.Cut)},
 	Share:  oneIn(5),

@@ -17,7 +17,7 @@ var needsRivals = Need{"2 clients or `Writes`", func(s *System) bool { return s.
 
 var holds = &Pattern{
 	Name:    "holds",
-	Summary: "Requests of each class are [delayed](#races-between-clients) until a rival's conflicting request has passed.",
+	Summary: "Requests of each class are delayed until a rival's conflicting request has passed.",
 	Needs:   needsRace,
 	Share:   oneIn(4),
 	Unless:  lateHolder,
@@ -117,7 +117,7 @@ func endQuietly(d *Draft) {
 
 var longRaces = &Pattern{
 	Name: "long-races",
-	Summary: "[Unguarded requests](#unguarded-requests) are delayed, one at a time, until a rival has changed what they rely on. " +
+	Summary: "Unguarded requests are delayed, one at a time, until a rival has changed what they rely on. " +
 		"In other turns they wait for as long as they can, or until the writers are idle. " +
 		"In some, sessions expire meanwhile.",
 	Needs:  needsRace,

@@ -54,7 +54,7 @@ func aimAtHolder(d *Draft) {
 
 var lostReplies = &Pattern{
 	Name:    "lost-replies",
-	Summary: "A request of each [class](#aiming-at-a-recipe) takes effect, and its reply is lost. Some turns begin after the program's set-up.",
+	Summary: "A request of each class takes effect, and its reply is lost. Some turns begin after the program's set-up.",
 	Needs:   needsRecipe,
 	Share:   oneIn(4),
 	Unless:  lateHolder,
