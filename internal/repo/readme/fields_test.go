@@ -66,5 +66,5 @@ func TestTheReferenceListsTheFieldsOfTheSchema(t *testing.T) {
 		}
 	}
 	require.Contains(t, listed, "roles.patterns.match")
-	require.ElementsMatch(t, s.fields("", s.Defs), listed)
+	require.ElementsMatch(t, slices.Compact(slices.Sorted(slices.Values(s.fields("", s.Defs)))), listed) // several forms may share a field
 }
