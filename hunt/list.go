@@ -99,7 +99,8 @@ func isSameBug(bug, f Found) bool {
 		return true
 	}
 	calls := offendingCall(bug)
-	return a.Rule == b.Rule && a.Class == b.Class && len(calls) > 0 && slices.Equal(calls, offendingCall(f))
+	isAlike := a.Rule == b.Rule && a.Class == b.Class || bug.harm() == stall && f.harm() == stall
+	return isAlike && len(calls) > 0 && slices.Equal(calls, offendingCall(f))
 }
 
 // mayExplain reports whether the first of two findings in one run usually leads to the second.

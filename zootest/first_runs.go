@@ -92,14 +92,15 @@ func (r *firstRuns) obstacleToOneProcess() *obstacle {
 	if cause == nil {
 		cause, isCertain = r.suspectState(), false
 	}
-	if cause == nil && !dialsOutside(o) {
+	mayDialByItself := dialsOutside(o) || len(o.Findings()) > 0 && !hasDialed(o) // the second may have its addresses in its source
+	if cause == nil && !mayDialByItself {
 		return nil
 	}
 	apart, err := r.asProcesses()
 	if err != nil {
 		return nil
 	}
-	if dialsOutside(o) && hasDialed(apart) {
+	if mayDialByItself && hasDialed(apart) {
 		return ownDialer
 	}
 	r.neverDials = dialsOutside(o)

@@ -40,6 +40,13 @@ func init() {
 				})
 			})
 		}},
+		{Name: "HasItsOwnAddresses", F: func(t *testing.T) {
+			Hunt(t, pair, func(p *Process) {
+				if assert.True(t, isClient, "this stands for a dial that would leave the simulation") {
+					readRoot(p)
+				}
+			})
+		}},
 		{Name: "RestartsFail", F: func(t *testing.T) {
 			Hunt(t, small, func(p *Process) {
 				if p.Life() > 1 {
@@ -111,6 +118,11 @@ func TestAFailureOfClientsThatNeverDialStands(t *testing.T) {
 		require.Len(t, plans, 1)
 		require.False(t, isOfProcesses(t, plans[0]))
 	}
+}
+
+func TestClientsThatConnectOnlyAsProcessesRunSo(t *testing.T) {
+	t.Parallel()
+	require.Contains(t, withoutFaults(t, t.TempDir(), "HasItsOwnAddresses", true), "dials by itself")
 }
 
 // inOneProcess leaves a test no choice, so it has no first runs.
