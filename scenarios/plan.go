@@ -62,6 +62,8 @@ type Plan struct {
 
 	// KeepRunning says that no client is stopped before the others.
 	KeepRunning bool `json:"keep_running,omitempty"`
+	// UnaskedKills says that clients are killed only because the seed is strong.
+	UnaskedKills bool `json:"unasked_kills,omitempty"`
 	// StrictWaits is the setting strict=2 under which a plan of engine 13 was saved. It waits longer then.
 	StrictWaits bool `json:"strict_waits,omitempty"`
 

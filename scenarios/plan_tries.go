@@ -55,7 +55,7 @@ func OutlineOf(s *Scenario, p *Plan) planner.Outline {
 		Exists: true, AtEnsemble: p.AimsAtZooKeeper, AtClasses: slices.ContainsFunc(p.Faults, atClass),
 		AtRecovery:               slices.ContainsFunc(p.Faults, patterns.AimsAtRecovery),
 		AtTriggers:               atTriggers || slices.ContainsFunc(p.Faults, lostreply.IsFault),
-		HasUnaskedKills:          s.addsByDefault(settings.Kills) && slices.ContainsFunc(p.Faults, patterns.KillsClient),
+		HasUnaskedKills:          p.UnaskedKills,
 		ClientsFollowLateServers: b.startsServersLate() && b.kind.guestClients, MayBranchWarm: b.mayBranchWarm(),
 	}
 }
@@ -64,6 +64,7 @@ func (s *Scenario) drawTry(t planner.Try) *Plan {
 	if t.Pattern == planner.Habits {
 		return s.drawForHabits(t)
 	}
+	addsKills := s.addsByDefault(settings.Kills)
 	s = s.forTry(t)
 	var d *draft
 	switch {
@@ -79,6 +80,7 @@ func (s *Scenario) drawTry(t planner.Try) *Plan {
 	}
 	d.aim(t.Aim)
 	d.branchWarm(t.Pattern, t.Root)
+	d.plan.UnaskedKills = addsKills && slices.ContainsFunc(d.plan.Faults, patterns.KillsClient)
 	return d.plan
 }
 

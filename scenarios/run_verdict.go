@@ -54,7 +54,7 @@ func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands || s.HasGoProcesses()
 	run.Tests, run.StatesOutage = set.testClients(), s.Settings.LongestOutage > 0
 	run.Beyond, run.Lasting = p.Beyond, len(p.Lasting) > 0
-	run.QuietRestart = set.isQuietRestart()
+	run.UnaskedKills, run.QuietRestart = p.UnaskedKills, set.isQuietRestart()
 	run.BrokenChecker = s.brokenSource() != nil
 	run.ReusedVersion, run.NarrowWindow = set.byReusedVersion(log), set.byNarrowWindow()
 	for _, c := range set.own {

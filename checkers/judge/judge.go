@@ -35,6 +35,8 @@ type Run struct {
 	Tests []int
 	// Beyond says that the plan may exceed the fault model, and Lasting that some of its faults never end.
 	Beyond, Lasting bool
+	// UnaskedKills says that clients are killed only because the seed is strong.
+	UnaskedKills bool
 	// QuietRestart says that the only faults restart clients, and that the test has not asked for kills.
 	QuietRestart bool
 	// BrokenChecker says that a checker in another language has broken down.

@@ -64,6 +64,7 @@ var table = []row{
 	{"disk-error", ownCheck, provokedBy(recorded.DiskFailed), "after an injected disk error"},
 	{"refused-call", ownCheck, provokedBy(recorded.CallRefused), "after a system call that is not simulated"},
 	{"restart-policy", ownCheck, provokedBy(recorded.Restarting), "by a server whose supervisor took care of it"},
+	{"killed-waiter", progress, (*judge).killedWaiter, "after the process that waited for it was killed"},
 	{"quiet-end", checkOrProgress, (*judge).quietEnd, "after the other clients were stopped"},
 	{"lost-connection", ownCheck, (*judge).lostConnection, "with the connection that a lost reply had reset"},
 	{"library-catches", ownCheck, (*judge).libraryCatches, "in a callback that had lost its connection"},

@@ -220,7 +220,9 @@ func closeDuring(x *held.Index, exit *history.Fact, delay held.Fault) *history.O
 	if closing == nil || closing.CallAt < delay.On.At || closing.CallAt > delay.End() {
 		return nil
 	}
-	isAwaited := func(op *history.Op) bool { return held.IsAboutNode(op) && op.Call < closing.Call && closing.Call < op.Return }
+	isAwaited := func(op *history.Op) bool {
+		return held.IsAboutNode(op) && op.Call < closing.Call && closing.Call < op.Return
+	}
 	if !slices.ContainsFunc(requests, isAwaited) {
 		return nil
 	}

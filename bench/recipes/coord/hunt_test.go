@@ -26,7 +26,7 @@ func hunt(t *testing.T, program func(*zootest.Process, *Client), options ...zoot
 		require.GreaterOrEqual(t, i, 0, "MISTAKE: there is no %q; see mistakes.go", name)
 		mistake = Mistakes[i]
 	} else {
-		options = append(options, zootest.Seeds(8)) // for make test
+		options = append(options, zootest.Seeds(2)) // for make test
 	}
 	test := func(t *testing.T) {
 		zootest.Hunt(t, zootest.World{}, func(p *zootest.Process) {

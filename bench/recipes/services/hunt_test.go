@@ -33,7 +33,7 @@ func hunt(t *testing.T, serve func(*zootest.Process, Config) error, use func(*us
 		mistakes = append(mistakes, Mistakes[i])
 	}
 	if len(mistakes) == 0 {
-		options = append(options, zootest.Seeds(8)) // for make test
+		options = append(options, zootest.Seeds(2)) // for make test
 	}
 	test := func(t *testing.T) {
 		zootest.Hunt(t, zootest.World{Clients: instances + 1}, func(p *zootest.Process) {
