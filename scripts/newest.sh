@@ -178,7 +178,7 @@ part_readme() {
   redis=$(environment redis-newest redis-server)
   took "$("$redis/bin/redis-server" --version | cut -d ' ' -f 1-3)"
   export README_TESTS_BINARY=$work/zoobreak README_TESTS_PATH=$tools:$redis/bin:/usr/bin:/bin
-  readme_tests TestMavenRunsTheREADME TestTheClusterOfTheREADME
+  readme_tests TestMavenRunsTheREADME TestASystemOfPrograms
 }
 
 # Ubuntu has uutils for its coreutils. The option is the default from Linux 7.1 on, which a distribution may change.

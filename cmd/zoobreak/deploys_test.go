@@ -17,15 +17,24 @@ import (
 )
 
 func TestAProgramIsUpgradedFromThePreviousOne(t *testing.T) {
-	zoobreak := inCluster(t, "../deploy", "/usr/lib/python3/dist-packages/kazoo")
-	if zoobreak == nil {
+	const packages = "/usr/lib/python3/dist-packages/"
+	if enterLibrary(t, []string{"/usr/bin/redis-server", packages + "kazoo", packages + "redis"}) == nil {
 		return
 	}
-	const oneStrongSeed = "ZOOBREAK_WITHOUT=thorough,pauses"
-	r := zoobreak(oneStrongSeed, "hunt", "--seeds", "1", "--workers", "1", "--out", t.TempDir(),
-		"--previous", "python3 counter_v1.py", "--", "python3", "counter_v2_wrong.py")
+	dir := t.TempDir()
+	require.NoError(t, os.CopyFS(dir, os.DirFS(example(t, "deploy"))))
+	file, err := os.ReadFile(filepath.Join(dir, "service.yaml"))
+	require.NoError(t, err)
+	store, _, found := strings.Cut(string(file), "  - name: billing\n") // the flags take the place of this role
+	require.True(t, found)
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "store.yaml"), []byte(store+"check: python3 check.py\n"), 0o666))
+
+	c := exec.Command(binary, "hunt", "--seeds", "1", "--workers", "1", "--servers", "store.yaml", "--clients", "2",
+		"--previous", "python3 billing_v1.py", "--", "python3", "billing_v2.py")
+	c.Dir, c.Env = dir, slowtest.ShortEnv("PATH=/usr/bin:/bin", "XDG_CACHE_HOME="+t.TempDir(), "ZOOBREAK_WITHOUT=thorough,pauses")
+	r := run(t, c)
 	assert.Equal(t, 1, r.code, r.err)
-	for _, want := range []string{"ValueError", "restarts as the new version", "[previous]", "[new]", "The failure needs the upgrade:", "--previous"} {
+	for _, want := range []string{"is charged 2 times", "restarts as the new version", "[previous]", "[new]", "The failure needs the upgrade:", "--previous"} {
 		assert.Contains(t, r.out, want)
 	}
 }

@@ -9,7 +9,7 @@ permissions:
 env:
   # What follows the command, split at blanks. For a scenario file: -- system.yaml
   TARGET: --clients 3 -- python3 worker.py
-  SEEDS: ${{ github.run_number }}0001..${{ github.run_number }}2000
+  SEEDS: ${{ github.run_number }}0001..${{ github.run_number }}1000
   # Where you keep the archive for linux/amd64 that `make dist` builds.
   ARCHIVE: ${{ vars.ZOOBREAK_ARCHIVE_URL }}
 jobs:

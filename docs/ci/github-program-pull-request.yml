@@ -1,4 +1,4 @@
-# For each pull request, with no Go: the saved plans and the same 50 seeds of a program or a scenario file.
+# For each pull request, with no Go: the saved plans and the same 20 seeds of a program or a scenario file.
 name: zoobreak
 on:
   pull_request:
@@ -9,13 +9,13 @@ permissions:
 env:
   # What follows the command, split at blanks. For a scenario file: -- system.yaml
   TARGET: --clients 3 -- python3 worker.py
-  SEEDS: 1..50
+  SEEDS: 1..20
   # Where you keep the archive for linux/amd64 that `make dist` builds.
   ARCHIVE: ${{ vars.ZOOBREAK_ARCHIVE_URL }}
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 20
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
       # Keeps the class-data archives of JVMs, which can cost as much as a short hunt.

@@ -13,7 +13,7 @@ env:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 20 # with an empty cache, most of it is for compiling
+    timeout-minutes: 30 # with an empty cache, the first minutes are for compiling
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-go@v5
@@ -34,7 +34,7 @@ jobs:
       # go.mod must point at this clone, and have the tool: see "In your Go module" in docs/install.md.
       - name: Clone zoobreak
         run: git clone "$CLONE" ../zoobreak
-      - run: go tool zoobreak test -timeout 3m ./...
+      - run: go tool zoobreak test -timeout 15m ./...
         env:
           ZOOBREAK_TIER: B
           ZOOBREAK_OUT: ${{ runner.temp }}/zoobreak

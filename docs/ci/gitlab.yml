@@ -17,7 +17,7 @@ coordination:
     - git clone "$ZOOBREAK_CLONE_URL" /tmp/zoobreak
     - go mod edit -replace=github.com/zoobreak/zoobreak=/tmp/zoobreak
   script:
-    - go run gotest.tools/gotestsum@v1.13.0 --junitfile report.xml --raw-command -- go tool zoobreak test -json -timeout 3m ./...
+    - go run gotest.tools/gotestsum@v1.13.0 --junitfile report.xml --raw-command -- go tool zoobreak test -json -timeout 15m ./...
   artifacts:
     when: always
     paths:

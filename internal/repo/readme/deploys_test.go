@@ -6,27 +6,37 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
-func TestTheCommandsOfTheDeploysPage(t *testing.T) {
+// The README's scenario file fails as the README shows, and docs/deploys.md takes it to a pass with the commands of CI.
+func TestTheServiceOfTheREADME(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
 	if !netns.Enter(t) {
 		return
 	}
 	const page = "docs/deploys.md"
-	x := openTutorial(t, page, "python3 -c 'import kazoo'")
-	for _, name := range []string{"counter_v1.py", "counter_v2.py", "counter_v2_wrong.py", "counter.yaml", "wrong.yaml"} {
-		x.write(name, document(t, "examples/deploy/"+name))
+	x := openTutorial(t, page, "redis-server --version && python3 -c 'import kazoo, redis'")
+	x.useDefaults()
+	example := strings.TrimPrefix(commandOf(t, "README.md", "cd "), "cd ")
+	for _, name := range []string{"billing_v1.py", "billing_v2.py", "billing_v2_fixed.py", "check.py", "service.yaml"} {
+		x.write(name, document(t, example+"/"+name))
 	}
-	assert.Contains(t, document(t, page), document(t, "examples/deploy/wrong.yaml"))
-	x.env = append(x.env, "ZOOBREAK_WITHOUT=thorough,pauses") // the first seed is strong, and has few other runs
-	once := func(command string) string { return strings.Replace(command, "hunt", "hunt --seeds 1 --workers 1", 1) }
-	x.expect(once(x.commands[0]), 1, "Note: The failure needs the upgrade: the plan does not show it with either version alone.")
-	x.expect(once(x.commands[1]), 0, "1 seed passed")
-	x.expect(once("zoobreak hunt counter.yaml"), 0, "1 seed passed")
+	require.Equal(t, document(t, example+"/service.yaml"), blocksOf(t, "README.md", "yaml")[0])
+	require.Equal(t, commandOf(t, "README.md", "zoobreak hunt"), commandOf(t, page, "zoobreak hunt"))
+	hunt := commandOf(t, page, "zoobreak hunt") + slowtest.Size(" --seeds 1", "")
+
+	x.expect(commandOf(t, page, "zoobreak run"), 0, "PASS")
+	out, code := x.sh(hunt)
+	require.Equal(t, 1, code, out)
+	requireShown(t, blocksOf(t, "README.md", "text")[4], out)
+
+	// The workflow for pull requests runs the saved plans by themselves.
+	const plans = "zoobreak plans zoobreak-plans -- service.yaml"
+	x.expect(plans, 1, "final-check")
+	x.expect(commandOf(t, page, "cp ")+" && "+hunt, 0, "1 saved plan and ")
 }

@@ -103,15 +103,25 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 
 	t.Run("cover", func(t *testing.T) {
 		slowtest.LongOnly(t, "it hunts twice more, with JaCoCo")
-		x.write("src/main/java/Tasks.java", strings.TrimSuffix(service, "}\n")+code[3]+"}\n")
+		x.write("src/main/java/Tasks.java", strings.TrimSuffix(service, "}\n")+recovery+"}\n")
 		x.write("src/test/java/TasksTest.java", strings.Replace(test, "new Tasks(zk);", "new Tasks(zk); tasks.start();", 1))
-		cover := "rm -rf zoobreak-plans; " + commandOf(t, javaTutorial, "mvn test -Dzoobreak.cover")
+		cover := "rm -rf zoobreak-plans; mvn test -Dzoobreak.cover -Dzoobreak.no-faults"
 		out, _ := x.sh(cover + " -Dzoobreak.seeds=1")
-		requireShown(t, blocksOf(t, javaTutorial, "text")[1], out)
+		requireShown(t, "never reached  function  branch\nsrc/main/java/Tasks.java:[...]  Tasks.start  catch (FileAlreadyExistsException)", out)
 		out, _ = x.sh(strings.Replace(cover, "no-faults", "seeds=4", 1))
 		require.Contains(t, out, ".exec  2 of 2")
 	})
 }
+
+// recovery is a method with a catch block that only a restart reaches.
+const recovery = `    void start() throws Exception {
+        try {
+            java.nio.file.Files.createFile(java.nio.file.Path.of("/tmp/tasks.pid"));
+        } catch (java.nio.file.FileAlreadyExistsException e) {
+            System.err.println("recovering from a crash");
+        }
+    }
+`
 
 func TestMavenRunsEachKindOfTest(t *testing.T) {
 	x := mavenProject(t)

@@ -99,9 +99,9 @@ func TestKeepingATestWithPytest(t *testing.T) {
 		"AssertionError: assert [] == ['a']", "zoobreak-plans/test_registry/test_stays_registered")
 
 	x.write("test_registry.py", example+blocksOf(t, keepingPage, "python")[1])
-	cover := inVenv + commandOf(t, keepingPage, "pytest -k")
+	cover := inVenv + "pytest -k announces --zoobreak-cover --zoobreak-no-faults"
 	out, _ := x.sh(cover + " --zoobreak-seeds=1")
-	requireShown(t, blocksOf(t, keepingPage, "text")[0], out)
+	requireShown(t, "never reached  function  branch\ntest_registry.py:[...]  test_announces  except NodeExistsError", out)
 	require.Regexp(t, `calls? of which \d+ succeeded`, out)
 	t.Run("kills", func(t *testing.T) {
 		slowtest.LongOnly(t, "it runs ten seeds twice")

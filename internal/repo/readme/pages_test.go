@@ -22,29 +22,10 @@ func commandOf(t *testing.T, page, prefix string) string {
 	return strings.TrimSpace(m[1])
 }
 
-func TestTheClusterOfTheREADME(t *testing.T) {
-	slowtest.EndToEnd(t)
-	t.Parallel()
-	if !netns.Enter(t) {
-		return
-	}
-	const page = "README.md"
-	x := openTutorial(t, page, "redis-server --version")
-	x.useDefaults()
-	x.write("redis.yaml", x.blocks[0])
-	x.expect(commandOf(t, page, "zoobreak run"), 0, "Ready to accept connections")
-	x.expect(commandOf(t, page, "zoobreak hunt"), 1, "SET-lost")
-	x.expect("zoobreak replay zoobreak-out/redis-set-lost-* -- redis.yaml", 1, "\nreproduced:")
-	if _, code := x.sh("which tshark"); code == 0 {
-		x.expect(strings.Replace(commandOf(t, "docs/reports.md", "tshark"), "FINDING", "zoobreak-out/redis-set-lost-*", 1), 0, "redis1")
-	}
-	fix := regexp.MustCompile("With `(--.*)` it passes").FindStringSubmatch(document(t, page))[1]
-	x.write("redis.yaml", strings.Replace(x.blocks[0], "--appendonly yes", "--appendonly yes "+fix, 1))
-	x.expect(commandOf(t, page, "zoobreak hunt")+slowtest.Size(" --seeds 1..30", ""), 0, "\nChecked: ")
+// redisFile returns the scenario file of docs/systems.md, on which other pages build.
+func redisFile(t *testing.T) string {
+	return runBlock.FindStringSubmatch(document(t, "docs/systems.md"))[1]
 }
-
-// redisFile returns the scenario file of the README, on which other pages build.
-func redisFile(t *testing.T) string { return runBlock.FindStringSubmatch(document(t, "README.md"))[1] }
 
 func TestTheCommandsOfTheFaultsPage(t *testing.T) {
 	slowtest.LongOnly(t, "it makes several whole runs of Redis")

@@ -109,15 +109,21 @@ func TestASystemOfPrograms(t *testing.T) {
 	if !netns.Enter(t) {
 		return
 	}
-	x := openTutorial(t, "docs/systems.md", "redis-server --version")
+	const page = "docs/systems.md"
+	x := openTutorial(t, page, "redis-server --version")
+	x.useDefaults()
 	x.write("redis.yaml", redisFile(t))
-	x.expect(commandOf(t, "docs/systems.md", "zoobreak run"), 0, "Ready to accept connections")
+	x.expect(commandOf(t, page, "zoobreak run"), 0, "Ready to accept connections")
 	x.expect(x.commands[0], 1, "SET-lost")
 	x.expect(x.commands[1], 1, "\nreproduced:")
+	if _, code := x.sh("which tshark"); code == 0 {
+		x.expect(strings.Replace(commandOf(t, "docs/reports.md", "tshark"), "FINDING", "zoobreak-out/redis-set-lost-*", 1), 0, "redis1")
+	}
 
-	x.write("redis.yaml", strings.Replace(redisFile(t), "--appendonly yes", "--appendonly yes --appendfsync always", 1))
+	fix := regexp.MustCompile("With `(--.*)` it passes").FindStringSubmatch(document(t, page))[1]
+	x.write("redis.yaml", strings.Replace(redisFile(t), "--appendonly yes", "--appendonly yes "+fix, 1))
 	x.expect(x.commands[1], 0, "not reproduced")
-	x.expect(x.commands[0]+" --seeds 1..3", 0, "\nChecked: ")
+	x.expect(x.commands[0]+slowtest.Size(" --seeds 1..30", ""), 0, "\nChecked: ")
 }
 
 func TestASystemWithItsOwnClients(t *testing.T) {
@@ -127,6 +133,6 @@ func TestASystemWithItsOwnClients(t *testing.T) {
 		return
 	}
 	x := openTutorial(t, "docs/systems.md", "redis-server --version")
-	x.write("counter.yaml", x.blocks[0])
+	x.write("counter.yaml", x.blocks[1])
 	x.expect(x.commands[2]+" --shrink 0", 1, "the counter went from")
 }

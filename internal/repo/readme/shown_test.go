@@ -19,7 +19,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 		{"go run ./cmd/zoobreak hunt naive", "TestTheFirstCommandOfTheREADME"}, {"make test", "TestCIRunsTheTestCommandOfTheREADME"},
 		{"go mod", "TestAddingZoobreakFromAClone"}, {"go test", "TestGoTestOfALock"},
 		{"pip install ./", "TestPytestRunsTheREADME"}, {"pytest", "TestPytestRunsTheREADME"},
-		{"go install", "TestAddingZoobreakFromAClone"}, {"zoobreak run", "TestTheClusterOfTheREADME"}, {"zoobreak hunt", "TestTheClusterOfTheREADME"},
+		{"go install", "TestAddingZoobreakFromAClone"}, {"cd examples/deploy", "TestTheServiceOfTheREADME"}, {"zoobreak hunt", "TestTheServiceOfTheREADME"},
 	},
 	"docs/apache.md":    {{"zoobreak hunt", "TestTheCommandsOfTheApachePage"}, {"zoobreak replay", "TestTheCommandsOfTheApachePage"}},
 	"docs/ci/README.md": {{"zoobreak replay zb1:", "TestReplayingALineOfALog"}},
@@ -49,7 +49,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 	"docs/reference/test-server.md":     {{"zoobreak serve", "TestOtherLanguages"}},
 	"docs/design/contributing.md":       {{"zoobreak hunt all", "TestHuntingAllScenarios"}},
 	"docs/checks.md":                    {{"zoobreak", "TestTheLockFileOfTheChecksPage"}},
-	"docs/deploys.md":                   {{"zoobreak hunt", "TestTheCommandsOfTheDeploysPage"}},
+	"docs/deploys.md":                   {{"zoobreak", "TestTheServiceOfTheREADME"}},
 	"docs/faults.md":                    {{"zoobreak", "TestTheCommandsOfTheFaultsPage"}},
 	"docs/findings.md": {
 		{"zoobreak replay", "TestTheReplaysOfTheFindingsPage"}, {"cd examples/etcd", "TestTheEtcdBugOfTheFindingsPage"}, {"cd examples", "TestTheReplaysOfTheFindingsPage"},
@@ -57,7 +57,7 @@ var runBy = map[string][]struct{ prefix, test string }{
 	"docs/go-determinism.md":         {{"zoobreak test", "TestAddingZoobreakFromAClone"}},
 	"docs/plans.md":                  {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}},
 	"docs/real-replay.md":            {{"zoobreak", "TestTheCommandsOfTheRealReplayPage"}, {"pytest", "TestTheCommandsOfTheRealReplayPage"}},
-	"docs/reports.md":                {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}, {"tshark", "TestTheClusterOfTheREADME"}},
+	"docs/reports.md":                {{"zoobreak", "TestTheCommandsOfThePlansAndReportsPages"}, {"tshark", "TestASystemOfPrograms"}},
 	"docs/reference/transactions.md": {{"zoobreak hunt", "TestTheExampleOfTheTransactionsPage"}},
 	"examples/clusters/README.md": {
 		{"zoobreak", "TestTheCommandsOfTheClustersPage"}, {"LINEARIZABLE=1 zoobreak hunt", "TestTheCommandsOfTheClustersPage"},

@@ -44,6 +44,15 @@ func TestTheTutorial(t *testing.T) {
 	require.Contains(t, run(service, "go test", false), filepath.Base(plans[0]), "the saved plan fails when the bug returns")
 
 	test = strings.Replace(test, "if round < 10 {", "if round == 0 {\nmaster.Announce()\n}\nif round < 10 {", 1)
-	covered := run(patched(t, service, diffs[1])+code[3], commandOf(t, page, "go test -v -cover")+" -short", true)
-	requireShown(t, blocksOf(t, page, "text")[1], covered)
+	covered := run(patched(t, service, diffs[1])+announce, "go test -v -cover -short", true)
+	requireShown(t, "never reached  function  branch\ntasks.go:[...]  Announce  [...] err == zk.ErrNodeExists", covered)
 }
+
+// announce has a branch that only a restart reaches, and go test -cover restarts nothing.
+const announce = `
+func (m *Master) Announce() {
+	if _, err := m.Conn.Create("/master", nil, 0, acl); err == zk.ErrNodeExists {
+		println("taking over")
+	}
+}
+`
