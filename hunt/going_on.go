@@ -7,6 +7,8 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
+	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
 // The first finding is often not the one that matters. So a test with strong seeds goes on until those are done, and leaves out
@@ -42,6 +44,19 @@ func (h *hunt) leaveShortSeeds() error {
 // leavesOut reports whether a seed is a short one after the first finding.
 func (h *hunt) leavesOut(s *scenarios.Scenario, seed scenarios.Seed) bool {
 	return h.strongOnly.Load() && !scenarios.IsStrong(s, seed.Root)
+}
+
+// Weighed returns the cost of the hunt's first so many seeds, counted in short ones. Most strong seeds come first, so a plain count
+// would overestimate the time that is left.
+func (c *Config) Weighed(seeds uint64) uint64 {
+	const strongCost = 5
+	cost := seeds
+	for i := range min(seeds, defaults.FirstStrongGoSeeds) {
+		if len(c.Scenarios) == 1 && scenarios.IsStrong(c.Scenarios[0], c.From+i) && !c.Scenarios[0].Settings.Has(settings.Thorough) {
+			cost += strongCost - 1
+		}
+	}
+	return cost
 }
 
 // stallsPerSeed is the most runs of one seed that may wait in vain for progress. Each costs as much as several that pass.

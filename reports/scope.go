@@ -206,7 +206,7 @@ func (s *Scope) cover(failures []string) {
 }
 
 func (s *Scope) addSilentClient(r outcome.RoleEnding, examined map[string]int) {
-	if examined["always"]+examined["eventually"] > 0 { // properties of the tree check a client that declares nothing
+	if examined["always"]+examined["eventually"]+examined[finalChecker] > 0 { // these check a client that declares nothing
 		return
 	}
 	text := r.Role + " declared nothing, so only crashes and hangs were checked"

@@ -111,7 +111,7 @@ func searched(c hunt.Config, s hunt.Summary, took time.Duration) string {
 	if s.Findings > 0 {
 		line += "; looking for other failures"
 	} else if c.For == 0 {
-		line += progress.Estimate(s.Runs, c.Runs(), took, "-zoobreak.for")
+		line += progress.Estimate(int(c.Weighed(uint64(s.Runs))), c.Weighed(c.Runs()), took, "-zoobreak.for")
 	}
 	return line
 }

@@ -52,8 +52,8 @@ func huntCommand() *cobra.Command {
 timing. Each distinct failure (a finding) is shrunk to a small plan, replayed, and saved with a report.
 
 The arguments are built-in scenarios, patterns such as 'recipe-*', or scenario files. A plan that a go test
-saved stands for that test. The hunt stops at the first finding unless --keep-going is given. A hunt of real
-processes goes on after a finding of the class limitation, and with --for after any finding.
+saved stands for that test. After its first finding, a hunt of your programs finishes its strong seeds and lists
+each distinct bug, and one of a built-in scenario stops. With --keep-going, either runs all its seeds.
 
 After "--" comes a program in any language. Each client then runs it as a real process, with the connect string
 of a simulated ZooKeeper ensemble in $ZOOKEEPER.

@@ -41,7 +41,7 @@ func (s *searchStatus) update(summary hunt.Summary) (estimate string) {
 	s.seeds, s.findings = summary.Runs, summary.Findings
 	if c := s.config; c.For == 0 {
 		if a := c.Pool.Lab.Activity(); a.Runs > c.Pool.Size() {
-			s.estimate = progress.Estimate(s.seeds, c.Runs(), time.Since(a.FirstEnded), s.setting)
+			s.estimate = progress.Estimate(int(c.Weighed(uint64(s.seeds))), c.Weighed(c.Runs()), time.Since(a.FirstEnded), s.setting)
 		}
 	}
 	return s.estimate
