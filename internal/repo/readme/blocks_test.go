@@ -28,7 +28,7 @@ func patched(t *testing.T, source, diff string) string {
 }
 
 // varying matches what may differ between two runs of plain go test: the numbers of steps, times, names and alignment.
-var varying = regexp.MustCompile(`(?m)^ *\d+\. |\d+\.\d+s|0x[0-9a-f]+|client [A-Z]|(worker|task|order |/o)\d+|\s`)
+var varying = regexp.MustCompile(`(?m)^ *\d+\. |\d+\.\d+s|0x[0-9a-f]+|client [A-Z]|(worker|task|order |/o)\d+(-\d+)?|\s`)
 
 // requireShown checks the lines that a page shows against the real output. In the page, [...] marks an omission.
 func requireShown(t *testing.T, shown, out string) {

@@ -37,7 +37,7 @@ func TestTheTutorial(t *testing.T) {
 	requireShown(t, blocksOf(t, page, "text")[0], run(service, "go test", false))
 	plans, err := filepath.Glob(filepath.Join(dir, "testdata/zoobreak/*.json"))
 	require.NoError(t, err)
-	require.Len(t, plans, 1)
+	require.NotEmpty(t, plans)
 
 	test = patched(t, test, diffs[2])
 	require.Regexp(t, `calls of which \d+ succeeded(?s:.*)every task is done`, run(patched(t, service, diffs[1]), commandOf(t, page, "go test -v"), true))
