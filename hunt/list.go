@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
 // One bug often breaks several rules. The list of a hunt has one entry for all of them, which names the others in a note. A wrong
@@ -98,9 +99,17 @@ func isSameBug(bug, f Found) bool {
 	case shows(f.Outcome, a) && (f.harm() == hangAtShutdown || isAboutHolders(b)) && mayExplain(bug, f) && hasFaults(bug.Plan):
 		return true
 	}
-	calls := offendingCall(bug)
-	isAlike := a.Rule == b.Rule && a.Class == b.Class || bug.harm() == stall && f.harm() == stall
-	return isAlike && len(calls) > 0 && slices.Equal(calls, offendingCall(f))
+	calls, hasSameRule := offendingCall(bug), a.Rule == b.Rule && a.Class == b.Class
+	if len(calls) == 0 { // as for a stock server
+		return hasSameRule && !recorded.IsPropertyRule(a.Rule) && bug.harm() != crash && needsFaultsOf(f, bug)
+	}
+	return (hasSameRule || bug.harm() == stall && f.harm() == stall) && slices.Equal(calls, offendingCall(f))
+}
+
+// needsFaultsOf reports whether the shrunk plan of a finding has each kind of fault that the plan of a bug has.
+func needsFaultsOf(f, bug Found) bool {
+	isLacking := func(c fault.Clause) bool { return !f.Plan.Has(c.Kind) }
+	return len(bug.Plan.Faults) > 0 && f.Plan.Previous == bug.Plan.Previous && !slices.ContainsFunc(bug.Plan.Faults, isLacking)
 }
 
 // mayExplain reports whether the first of two findings in one run usually leads to the second.

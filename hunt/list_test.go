@@ -10,6 +10,8 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
 
@@ -67,4 +69,18 @@ func TestTwoBugsThatNeedNoFaultStayApart(t *testing.T) {
 	s := script{Kind: "in Go", Strong: true, Seeds: 2, Workers: 1}
 	s.Bugs = []scriptedBug{bugOf(1, programs.Stuck, noFault), bugOf(1, "item-once", noFault)}
 	assert.Equal(t, []string{"item-once", programs.Stuck}, rulesOf(t, s.play("", 0)))
+}
+
+func TestFindingsWithoutLinesAreOneBugIfTheyNeedTheSameFaults(t *testing.T) {
+	loss := func(signature string, kinds ...fault.Kind) Found {
+		f := Found{Scenario: scenarios.Servers(), Outcome: &outcome.Outcome{}, Plan: &scenarios.Plan{}}
+		f.Finding, f.Original, f.Reproduced = outcome.Finding{Rule: "SET-lost", Class: outcome.Bug, Signature: signature}, f.Plan, 1
+		for _, kind := range kinds {
+			f.Plan.Faults = append(f.Plan.Faults, fault.Clause{Kind: kind})
+		}
+		return f
+	}
+	unsynced := loss("a server lost power", fault.PowerLoss)
+	assert.True(t, isSameBug(unsynced, loss("a server stopped", fault.Kill, fault.PowerLoss)))
+	assert.False(t, isSameBug(unsynced, loss("a server stopped", fault.Kill)))
 }

@@ -54,7 +54,7 @@ func TestAProgramFromFindingToReplay(t *testing.T) {
 	require.Equal(t, 1, r.code, r.out+r.err)
 	assert.Contains(t, r.out, "Lost update")
 	assert.Contains(t, r.out, "deterministic, replayed 1 of 1")
-	assert.Regexp(t, `replay zoobreak-out/\S+ --clients 2 --without \S+ --env SECRET -- sh worker.sh`, r.out)
+	assert.Regexp(t, `replay zoobreak-out/\S+ --without \S+ --clients 2 --env SECRET -- sh worker.sh`, r.out)
 	findings, _ := filepath.Glob(filepath.Join(dir, "zoobreak-out/*/plan.json"))
 	finding := filepath.Dir(findings[0])
 

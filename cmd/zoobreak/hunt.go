@@ -309,6 +309,7 @@ func (h *plainHunt) finish(r *regression.Result) (err error) {
 		}
 	}
 	interrupted := h.ctx.Err() != nil
+	h.removeSymptoms(s.Found)
 	if err := h.board.end(s.Summary, interrupted); err != nil {
 		return err
 	}

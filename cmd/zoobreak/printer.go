@@ -190,6 +190,15 @@ func (p *printer) saveAsSeen(f hunt.Found) {
 	}
 }
 
+// removeSymptoms removes the drafts of the findings that a list has put under another.
+func (p *printer) removeSymptoms(listed []hunt.Found) {
+	for _, name := range p.drafts {
+		if p.config.Lists() && !slices.ContainsFunc(listed, func(f hunt.Found) bool { return f.Name() == name }) {
+			os.RemoveAll(filepath.Join(p.dir, name)) // one that stays is still a true finding
+		}
+	}
+}
+
 // saveWithLines replaces what saveAsSeen has written, but not the shrunk finding of an earlier hunt.
 func (p *printer) saveWithLines(f hunt.Found) {
 	if slices.Contains(p.drafts, f.Name()) {
