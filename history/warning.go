@@ -12,6 +12,8 @@ type Warning struct {
 	Message string `json:"message"`          // one sentence, about the first occurrence
 	Remedy  string `json:"remedy,omitempty"` // what the user can do, in the imperative
 	Rule    string `json:"rule,omitempty"`   // of OptionalRuleBroken, whose Subject is the signature
+	// Defect names the known defect of a library that explains it, if the subject does not.
+	Defect string `json:"defect,omitempty"`
 	// Aliases is set if masking a secret changes the subject. Patterns match it with or without the mask.
 	Aliases recorded.Aliases `json:"aliases,omitempty"`
 	// Verbose says that it shows only in verbose output and in reports.

@@ -100,7 +100,7 @@ func Close(out *outcome.Outcome, run Run) {
 			continue
 		}
 		f := outcome.Finding{Checker: strictChecker, Rule: cmp.Or(w.Rule, string(w.Kind)), Class: outcome.Bug, Message: w.Message}
-		if d, named := defects.Find(w.Subject); named {
+		if d, named := defects.Find(cmp.Or(w.Defect, w.Subject)); named {
 			f.Defect = d.Name
 		}
 		l.enter(&entry{Finding: f, kind: recorded.OwnCheck, decision: decision{ruling: recorded.Doubted, warning: w}}, "")

@@ -244,3 +244,11 @@ func TestTheManualListsEachRow(t *testing.T) {
 		require.Contains(t, string(page), "`"+r.name+"`")
 	}
 }
+
+func TestALoggedErrorHasTheNameOfItsDefect(t *testing.T) {
+	logged := history.Warning{Kind: warnings.LoggedError, Subject: "NullPointerException", Defect: "curator/null-path"}
+	out := &outcome.Outcome{Verdict: outcome.Pass, Warnings: []history.Warning{logged}}
+	Close(out, Run{})
+	require.Equal(t, "curator/null-path", out.Findings()[0].Defect)
+	require.Equal(t, "logged-error: NullPointerException", out.Findings()[0].Signature)
+}

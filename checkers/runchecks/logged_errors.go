@@ -98,14 +98,16 @@ func LoggedErrors(log *history.Log) (all []history.Warning) {
 // warning has the same kind and subject whoever is to blame, because tests accept it by those.
 func (m loggedMistake) warning(log *history.Log) history.Warning {
 	what, remedy := "a programming error", "fix it, since the code that it interrupted may have left its work undone"
+	defect := ""
 	if d, named := m.defect(log); named && d.Workaround != "" {
+		defect = d.Name
 		what = fmt.Sprintf("the exception of %s, a known defect of %s", d.Name, d.Title)
-		remedy = fmt.Sprintf("%s (see zoobreak's %s); if the program does that, accept this warning", d.Workaround, d.Example)
+		remedy = fmt.Sprintf("%s (see zoobreak's %s); if the program does that, accept %s", d.Workaround, d.Example, d.Name)
 	} else if m.place != nil {
 		what += fmt.Sprintf(" from %s:%d (%s)", path.Base(m.place.File), m.place.Line, m.place.Function)
 	}
 	message := fmt.Sprintf("at %s, and only with faults, %s logs %s: %.200s", m.line.CallAt, log.HostName(m.line.Client), what, m.Text)
-	return history.Warning{Kind: warnings.LoggedError, Subject: m.subject(), Message: message, Remedy: remedy}
+	return history.Warning{Kind: warnings.LoggedError, Subject: m.subject(), Message: message, Remedy: remedy, Defect: defect}
 }
 
 // defect returns the defect of a library that explains all its occurrences. Without a trace, the user's own errors have the same subject.
