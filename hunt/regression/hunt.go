@@ -73,7 +73,7 @@ func (r *Result) huntForFramework(ctx context.Context, c hunt.Config) (err error
 		return nil
 	}
 	for _, w := range s.Warnings {
-		w.Scenario = "" // a test has only one
+		w.Scenario = ""                                            // a test has only one
 		if w.Kind != warnings.HabitWeakened || len(s.Found) == 0 { // one bug can weaken many habits, whose notes would bury it
 			r.Warnings = append(r.Warnings, w)
 		}

@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 const modulePath = "github.com/zoobreak/zoobreak"
@@ -86,7 +85,7 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	slowtest.ShortHunts()
+	os.Setenv("ZOOBREAK_WITHOUT", "thorough,kills,pauses") // the step that the changelog gives for the former faults
 	flag.Parse()
 	scratch, err := os.MkdirTemp("", "compat")
 	if err == nil {

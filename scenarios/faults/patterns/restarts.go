@@ -20,8 +20,7 @@ const (
 // Life is what a run without faults has shown of a client.
 type Life struct {
 	Session clock.Span `json:"session,omitempty"` // the timeout that it was granted
-	// LastRequest is set if it has ended by itself.
-	LastRequest clock.Span `json:"last_request,omitempty"`
+	End     clock.Span `json:"end,omitempty"`     // when it has returned or exited, if it has
 }
 
 // lifeOf assumes the test's session timeout for a client that was not seen to have another.
@@ -56,9 +55,10 @@ func hitsClient(c fault.Clause, kinds ...fault.Kind) bool {
 // quietRestart is no row of the table, because one run serves all seeds.
 var quietRestart = &Pattern{Name: QuietRestart, Share: always, Draw: restartQuietly, reach: unbounded}
 
-// restartQuietly kills the clients in turn, when each has completed some work. One that ends early dies at its last request,
+// restartQuietly kills the clients in turn, when each has completed some work. One that ends early dies just before that,
 // because an ended client does not start again.
 func restartQuietly(d *Draft) {
+	const justBefore = clock.Span(100 * time.Microsecond) // less than any round trip
 	kind, half := fault.Kill, clock.Span(d.Menu.Until/2)
 	if slices.Contains(d.Gate.Excluded, kind) {
 		kind = fault.PowerLoss
@@ -66,8 +66,8 @@ func restartQuietly(d *Draft) {
 	for i := range d.Menu.Clients {
 		life := d.lifeOf(i + 1)
 		at := wholeMillis(half + half*clock.Span(i)/clock.Span(d.Menu.Clients))
-		if life.LastRequest > 0 {
-			at = min(at, life.LastRequest)
+		if life.End > justBefore {
+			at = min(at, life.End-justBefore)
 		}
 		d.Add(fault.Clause{Kind: kind, Who: fault.Client(i + 1), At: at, For: wholeMillis(min(life.Session/8, half/4))})
 	}

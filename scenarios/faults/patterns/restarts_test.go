@@ -14,12 +14,12 @@ import (
 func TestAQuietRestartKillsEachClientWhileItRuns(t *testing.T) {
 	const early = clock.Span(700 * time.Millisecond)
 	s := testSystem("quiet", false)
-	s.Seen = &Observation{Lives: []Life{{}, {LastRequest: early}, {}}}
+	s.Seen = &Observation{Lives: []Life{{}, {End: early}, {}}}
 	faults := s.DrawObserving(1, QuietRestart).Faults
 	require.Len(t, faults, s.Clients)
 	for i, c := range faults {
 		assert.True(t, KillsClient(c) && c.Who == fault.Client(i+1), c)
-		assert.Equal(t, i == 1, c.At == early, c)
+		assert.Equal(t, i == 1, c.At < early, c)
 	}
 }
 

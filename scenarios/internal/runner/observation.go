@@ -112,9 +112,9 @@ func (w *world) lives(log *history.Log) []patterns.Life {
 			if held.IsHandshake(op) && op.Detail != nil {
 				all[i].Session = max(all[i].Session, clock.Span(time.Duration(op.Detail.TimeoutMillis)*time.Millisecond))
 			}
-			if x.Process(i+1).Returned != nil {
-				all[i].LastRequest = clock.Span(op.CallAt.Sub(w.sim.ArmedAt()))
-			}
+		}
+		if end := x.Process(i + 1).Returned; end != nil {
+			all[i].End = clock.Span(end.At.Sub(w.sim.ArmedAt()))
 		}
 	}
 	return all
