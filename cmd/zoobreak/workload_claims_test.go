@@ -77,14 +77,14 @@ func TestAHuntSaysWhetherItCanShowALostWrite(t *testing.T) {
 		worker := `  - {name: worker, command: 'while :; do job=$(redis-cli -h redis1 blpop q 0 | tail -1); [ -z "$job" ] && sleep 1 || echo "zoobreak: done $job"; done'}` + "\n"
 		return strings.Replace(roles, "duration", worker+"duration", 1) + noFaults + slowCalls + "kind: jobs\n  commands: {submit: redis-cli -e -h redis1 rpush q $VALUE}\n"
 	}
-	const cannot = "this test cannot show a lost write"
+	const cannot = "this test cannot show a lost "
 	const setupOnce = "setup: test ! -e /tmp/done && touch /tmp/done && redis-cli -e -h redis1 set schema 1\n"
 	for _, c := range []struct{ file, want string }{
 		{syncedRedis + noFaults + redisSet, ""},
 		{jobs(syncedRedis), ""},
 		{strings.NewReplacer("name: worker,", "name: worker, server: true,", "max: 0", "max: 0, spare: redis").Replace(jobs(syncedRedis)), ""},
 		{onVolume + noFaults + "setup: redis-cli -e -h redis1 flushall\n" + redisSet, cannot + ".*the volume data of redis"},
-		{jobs(onVolume), cannot + ".*the volume data of redis"},
+		{jobs(onVolume), cannot + "job.*the volume data of redis"},
 		{strings.Replace(syncedRedis, "duration", "  - {name: web, server: true, command: sleep 9999}\nduration", 1) + "faults: {max: 0, spare: redis}\n" + redisSet, cannot + ".*the spared role redis"},
 		{strings.NewReplacer("    server: true\n", "    ready: 6379\n", "duration", "  - {name: web, server: true, command: sleep 9999}\nduration").Replace(syncedRedis) + noFaults + redisSet, cannot + ".*never reach the servers"},
 		{syncedRedis + noFaults + setupOnce + strings.Replace(redisSet, "add: ", "add: redis-cli -h redis1 get schema | grep 1 && ", 1), "it was not established"},
@@ -97,7 +97,11 @@ func TestAHuntSaysWhetherItCanShowALostWrite(t *testing.T) {
 		assert.Equal(t, code, r.code, "%s\n%s%s", c.file, r.out, r.err)
 		assert.Regexp(t, c.want, r.out, c.file)
 		assert.Equal(t, c.want != "", strings.Contains(r.out, "warning:"), "%s\n%s", c.file, r.out)
-		assert.Equal(t, !strings.HasPrefix(c.want, cannot), strings.Contains(r.out, "Checked: lost writes"), "%s\n%s", c.file, r.out)
+		checked := "Checked: lost writes"
+		if strings.Contains(c.file, "kind: jobs") {
+			checked = "Checked: lost jobs"
+		}
+		assert.Equal(t, !strings.HasPrefix(c.want, cannot), strings.Contains(r.out, checked), "%s\n%s", c.file, r.out)
 	}
 }
 
