@@ -69,6 +69,7 @@ func (j *judge) guardSecondStart(out *outcome.Outcome) {
 		for _, e := range failing {
 			if e.at >= r.at && (j.refusalIn(e) == nil || j.repetitionBehind(e, repeated) != nil) {
 				e.decision, e.excuse = decision{ruling: recorded.Doubted, warning: w}, secondStart.excuseOf(e)
+				e.excuse.Evidence = []uint64{r.position}
 			}
 		}
 		return
@@ -85,17 +86,29 @@ func (j *judge) mayFollowFromRepetition(e *entry) bool {
 }
 
 func (j *judge) cannotStartTwice(r repetition, failure string) history.Warning {
-	var place string
-	if a := j.Annotations; a != nil && len(a.Stack(a.SiteOf(r.position))) > 0 {
-		line := a.Stack(a.SiteOf(r.position))[0]
-		place = fmt.Sprintf(" at %s:%d", line.File, line.Number)
-	}
 	failure, _, _ = strings.Cut(failure, "\n")
 	return history.Warning{
 		Kind: warnings.FaultUntested, Subject: cannotStartTwice,
-		Message: fmt.Sprintf("%s: after a restart with no other fault, the second life of %s %s%s, so the other seeds ran without kills. The failure: %s",
-			cannotStartTwice, j.HostName(r.client), r.what, place, failure),
+		Message: fmt.Sprintf("%s: after a restart with no other fault, the second life of %s %s, so the other seeds ran without kills. The failure: %s",
+			cannotStartTwice, j.HostName(r.client), r.what, failure),
 		Remedy: "put the number of the life into the names (p.Life() in Go, and elsewhere the process id), or set without=kills",
+	}
+}
+
+// LocateSecondStart names the line of the repetition in that warning. A history gets its call sites only after it is judged.
+func LocateSecondStart(out *outcome.Outcome, log *history.Log) {
+	i := slices.IndexFunc(out.Warnings, CannotStartTwice)
+	if i < 0 {
+		return
+	}
+	var position uint64
+	if k := slices.IndexFunc(out.Ledger, func(e recorded.Entry) bool { return e.Excuse.Name == secondStart.name }); k >= 0 {
+		position = out.Ledger[k].Excuse.Evidence[0]
+	} else if items := (&judge{Index: held.Of(log)}).repeatedItems(); len(items) > 0 {
+		position = items[0].position
+	}
+	if stack := log.Annotations.Stack(log.Annotations.SiteOf(position)); len(stack) > 0 {
+		out.Warnings[i].Message = fmt.Sprintf("%s:%d: %s", stack[0].File, stack[0].Number, out.Warnings[i].Message)
 	}
 }
 
@@ -119,7 +132,7 @@ func (j *judge) repetitionBehind(e *entry, repeated []repetition) *repetition {
 	text := textOf(e)
 	if op := j.refusalIn(e); op != nil {
 		if j.repeatsCompleted(op) {
-			what := strings.TrimSpace("repeated its "+op.Name+" "+string(op.Path)) + ", which ZooKeeper refused,"
+			what := strings.TrimSpace("repeated its "+op.Name+" "+string(op.Path)) + ", which ZooKeeper refused"
 			return &repetition{client: op.Client, position: op.Call, at: op.CallAt, what: what}
 		}
 		if j.isHeld(op) {

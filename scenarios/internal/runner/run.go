@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/clock/kernel"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -153,6 +154,7 @@ func (w *world) finish(err error) (out *outcome.Outcome) {
 			w.bubble.Annotate(log)
 		}
 		w.deployment.AddCallSites(log)
+		judge.LocateSecondStart(out, log)
 		w.secrets = w.secrets.With(loginsInSources(log))
 		out.History = log
 		if len(out.Findings())+len(out.Doubts) > 0 {
