@@ -1,4 +1,5 @@
 name: curator-barrier
+without: [kills] # the batch runs once: a second life would set the removed barriers again
 roles:
   - name: worker
     count: 2
