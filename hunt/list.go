@@ -27,7 +27,7 @@ func (h *hunt) tellList() error {
 	var firsts []Found
 	for _, e := range list {
 		if len(e.symptoms) > 0 {
-			e.Notes = append([]string{"The same bug also shows as: " + strings.Join(e.symptoms, "; ")}, e.Notes...)
+			e.Notes = append([]string{"The same bug also shows as: rule " + strings.Join(e.symptoms, "; rule ")}, e.Notes...)
 		}
 		if err := h.tell(e.Found); err != nil {
 			return err
