@@ -54,7 +54,8 @@ func (w *World) isUpgraded(host fault.End) bool {
 func (w *World) stopGracefully(s *step) {
 	c, entry := s.clause, w.ledger[s.index]
 	on := w.ends(fault.End{Kind: c.Who.Kind, Index: c.Who.Index})
-	if s.program = w.restartable[s.process()]; s.program == nil || len(on) == 0 {
+	s.program = w.restartable[s.process()]
+	if s.program == nil || len(on) == 0 {
 		return
 	}
 	s.target, s.state = on[0], stopping
