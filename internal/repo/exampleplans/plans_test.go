@@ -37,9 +37,9 @@ func TestEachPlanHasItsSignatureAndARow(t *testing.T) {
 
 func TestSomethingRunsEachScenarioFile(t *testing.T) {
 	const dir = "../../../examples"
-	// Go tests run the first four, and the Maven tests of their folders run the others.
+	// Go tests run the first three, and the Maven tests of their folders run the others.
 	run := []string{
-		"tests/node/store.yaml", "wallet/wallet.yaml", "deploy/counter.yaml", "deploy/wrong.yaml",
+		"tests/node/store.yaml", "wallet/wallet.yaml", "deploy/service.yaml",
 		"bookkeeper/bookkeeper.yaml", "helix/helix.yaml", "kafka/kafka.yaml",
 	}
 	jobs, err := replayer{examples: dir}.jobs()
