@@ -20,7 +20,7 @@ jobs:
       matrix:
         machine: [1, 2, 3, 4]
     env:
-      ZOOBREAK_FOR: 20m
+      ZOOBREAK_FOR: 20m # for each test: with more than two, lower it so that all fit into the timeouts
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-go@v5
