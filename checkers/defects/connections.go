@@ -16,13 +16,21 @@ var kazooCannotResolve = regexp.MustCompile(`Cannot resolve (\S+): \[Errno`)
 
 const kazooOutOfRetries = "within the connection retry policy"
 
-// failedLookup recognizes a closed client, or a view that it was still watching, after one round of failed lookups.
+// failedLookup recognizes a client that has closed itself after one round of failed lookups: by its exception, by a view that it
+// was still watching, or by a process that waits or has fallen silent.
 func failedLookup(s *symptom) *history.Op {
 	switch {
 	case s.throws("ConnectionClosedError"):
 		return s.finalLookup(s.failure.Client, s.failure.Seq)
 	case s.view != nil && s.watchedToTheEnd(s.view):
 		return s.finalLookup(s.view.Client, held.Endless)
+	case s.waiter != 0:
+		return s.finalLookup(s.waiter, s.by)
+	}
+	for _, client := range s.silent {
+		if lookup := s.finalLookup(client, s.by); lookup != nil {
+			return lookup
+		}
 	}
 	return nil
 }

@@ -30,6 +30,30 @@ func (e evidence) facts(kind history.FactKind) (all []*history.Fact) {
 // fact returns the first of a kind, or nil.
 func (e evidence) fact(kind history.FactKind) *history.Fact { return cmp.Or(e.facts(kind)...) }
 
+// clients returns the processes that are cited. Nobody is cited for work that never began, so that concerns all.
+func (e evidence) clients() []int {
+	var cited, all []int
+	add := func(client int, position uint64) {
+		if client > 0 && !slices.Contains(all, client) {
+			all = append(all, client)
+		}
+		if client > 0 && e.cites(position) {
+			cited = append(cited, client)
+		}
+	}
+	for i := range e.Ops {
+		add(e.Ops[i].Client, e.Ops[i].Call)
+	}
+	for i := range e.Facts {
+		f := &e.Facts[i]
+		add(cmp.Or(f.Client, e.Session(f.Session).Client), f.Seq)
+	}
+	if len(cited) == 0 {
+		return all
+	}
+	return cited
+}
+
 func (e evidence) holds() []*held.Hold {
 	return slices.DeleteFunc(slices.Clone(e.Holds()), func(h *held.Hold) bool { return !e.cites(h.Evidence) })
 }

@@ -123,6 +123,16 @@ func TestAClientThatTriesAgainWasClosedByItsUser(t *testing.T) {
 	}
 }
 
+func TestAHabitOfAClosedClientHasStoppedThroughTheLookup(t *testing.T) {
+	log, crash := recordedRun(t, "kazoo-failed-lookup")
+	end := slices.Max(crash.Evidence)
+	closed := log.Facts[slices.IndexFunc(log.Facts, func(f history.Fact) bool { return f.Seq == end })].Client
+	other := history.Op{Client: closed + 10, Kind: history.Note, Call: end + 1000}
+	log.Ops = append(log.Ops, other)
+	assert.Equal(t, "kazoo/failed-lookup", nameIn(log, outcome.Finding{Rule: "habit-stopped", Evidence: []uint64{end}}))
+	assert.Empty(t, nameIn(log, outcome.Finding{Rule: "habit-stopped", Evidence: []uint64{other.Call}}), "the habit of another process")
+}
+
 func TestAViewWithoutAWatchIsStaleWhateverTheLookupsDo(t *testing.T) {
 	log, f := recordedRun(t, "kazoo-failed-lookup-view")
 	for i := range log.Ops {

@@ -26,6 +26,7 @@ type symptom struct {
 	put     uint64         // the position at which that was created
 	view    *history.Fact  // that is stale
 	passed  *history.Fact  // a barrier, too early
+	silent  []int          // processes of which one has stopped its work
 }
 
 // symptomsOf returns none for the user's own assertions and properties, because nothing shows what those are about.
@@ -58,6 +59,8 @@ func symptomsOf(x *held.Index, f outcome.Finding) []symptom {
 		return s.parties(slices.Concat(e.facts(factkind.DeclaredArrived), e.facts(factkind.DeclaredLeaving)))
 	case "item-processed":
 		return s.items(e.fact(factkind.DeclaredEnqueued))
+	case "habit-stopped":
+		s.silent = e.clients()
 	case "program-stuck":
 		return s.threads(e.facts(history.Blocked))
 	case string(history.Hung), string(history.Crashed), string(history.DeclaredFailure):
