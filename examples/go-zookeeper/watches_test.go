@@ -31,7 +31,8 @@ func watchFires(t *testing.T, server string, replyArrives bool) bool {
 	proxy, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	defer proxy.Close()
-	writer, watcher := dial(t, server), dial(t, proxy.Addr().String())
+	writer, _ := dial(t, server)
+	watcher, states := dial(t, proxy.Addr().String())
 	node, err := writer.Create("/watched-", nil, zk.FlagEphemeral|zk.FlagSequence, zk.WorldACL(zk.PermAll))
 	require.NoError(t, err)
 
@@ -60,12 +61,16 @@ func watchFires(t *testing.T, server string, replyArrives bool) bool {
 	}
 
 	l = accept(t, proxy, server)
+	for len(states) > 0 {
+		<-states
+	}
 	l.exchange(l.read(l.client))
 	request := l.read(l.client)
 	require.Equal(t, setWatches, opcode(request))
 	t.Logf("the change has zxid %#x, and setWatches says %#x", stat.Mzxid, binary.BigEndian.Uint64(request[12:]))
 	l.exchange(request)
 	l.relayAll()
+	require.NotEmpty(t, states, "the workaround reads again at this event of the connection")
 	data, _, err := watcher.Get(node) // an event comes before a reply that shows its change
 	require.NoError(t, err)
 	require.Equal(t, "new", string(data))
@@ -73,11 +78,11 @@ func watchFires(t *testing.T, server string, replyArrives bool) bool {
 	return len(changed) > 0
 }
 
-func dial(t *testing.T, address string) *zk.Conn {
-	conn, _, err := zk.Connect([]string{address}, 30*time.Second, zk.WithLogInfo(false))
+func dial(t *testing.T, address string) (*zk.Conn, <-chan zk.Event) {
+	conn, states, err := zk.Connect([]string{address}, 30*time.Second, zk.WithLogInfo(false))
 	require.NoError(t, err)
 	t.Cleanup(conn.Close)
-	return conn
+	return conn, states
 }
 
 const setWatches uint32 = 101
