@@ -10,12 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/reports"
 )
 
-var (
-	//go:embed overview.html
-	overviewLayout string
-
-	overview = parse("overview", overviewLayout)
-)
+//go:embed overview.html
+var overviewLayout string
 
 // Plots are the pictures of a campaign, as package plots draws them. They become markup, so they must never come from a file.
 type Plots struct {
@@ -50,5 +46,5 @@ func Overview(w io.Writer, c *reports.Campaign, p Plots) error {
 	for name, svg := range p.SVG { //tidy:order-free each has its own place
 		h.Plots[name] = template.HTML(svg)
 	}
-	return overview.Execute(w, h)
+	return parse("overview", overviewLayout).Execute(w, h)
 }

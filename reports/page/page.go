@@ -21,11 +21,9 @@ var (
 	script string
 	//go:embed table.html
 	tableLayout string
-
-	page = parse("page", layout)
 )
 
-// parse makes a template that can show a reports.Table.
+// parse makes a template that can show a reports.Table. It is not called at initialization, because most processes write no page.
 func parse(name, text string) *template.Template {
 	return template.Must(template.New(name).Funcs(template.FuncMap{"say": view{}.Say, "hasPrefix": strings.HasPrefix, "checks": correct.Purpose}).Parse(tableLayout + text))
 }
@@ -35,7 +33,7 @@ func Write(w io.Writer, f reports.Finding) error {
 	v := look(f)
 	v.Style, v.Script = template.CSS(style), template.JS(script)
 	v.Policy = "default-src 'none'; img-src data:; style-src '" + fingerprint(style) + "'; script-src '" + fingerprint(script) + "'"
-	return page.Execute(w, v)
+	return parse("page", layout).Execute(w, v)
 }
 
 // Style is how all pages look.

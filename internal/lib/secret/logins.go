@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // passwordWord ends the name of a field, an option or a variable whose value is a password.
@@ -45,11 +46,14 @@ var (
 	userInfo = regexp.MustCompile(`(?:://|^)([^\s:/@"']*:[^\s/"']+)@`)
 )
 
-func patterns(expressions ...string) (all []*regexp.Regexp) {
-	for _, e := range expressions {
-		all = append(all, regexp.MustCompile(e))
-	}
-	return all
+// patterns compiles at the first use. Each life of a Go client initializes this package, and needs none of them.
+func patterns(expressions ...string) func() []*regexp.Regexp {
+	return sync.OnceValue(func() (all []*regexp.Regexp) {
+		for _, e := range expressions {
+			all = append(all, regexp.MustCompile(e))
+		}
+		return all
+	})
 }
 
 func literalsIn(text string, patterns []*regexp.Regexp) (all []string) {
@@ -70,8 +74,8 @@ func isLiteral(text string) bool { return text != "" && !placeholder.MatchString
 
 // LoginsInSource returns the passwords that source code has as literals.
 func LoginsInSource(text string) []string {
-	all := literalsIn(text, inAnyText)
-	for _, c := range literalsIn(text, credentials) {
+	all := literalsIn(text, inAnyText())
+	for _, c := range literalsIn(text, credentials()) {
 		all = append(all, credential(c)...)
 	}
 	for _, c := range literalsIn(text, []*regexp.Regexp{userInfo}) {
@@ -83,7 +87,7 @@ func LoginsInSource(text string) []string {
 
 // loginsInText returns the passwords in a command, a URL, a connection string or a configuration file.
 func loginsInText(text string) []string {
-	return slices.DeleteFunc(append(LoginsInSource(text), literalsIn(text, inSettings)...), namesFile)
+	return slices.DeleteFunc(append(LoginsInSource(text), literalsIn(text, inSettings())...), namesFile)
 }
 
 // credential returns the password of "user:password". It returns the whole if the password is too short to be masked alone.
