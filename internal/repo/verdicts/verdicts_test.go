@@ -74,8 +74,8 @@ func TestVerdictsOfTheCommand(t *testing.T) {
 
 func TestVerdictsInPytest(t *testing.T) {
 	slowtest.EndToEnd(t)
-	const crashesAfterItsPeerGaveUp = "997207977"
-	withProcesses(preparePytest, Killed).check(t, numbers(t, "2,"+crashesAfterItsPeerGaveUp, 40))
+	const crashesAfterItsPeerGaveUp, failsBeforeItConnects = "997207977", "197364385"
+	withProcesses(preparePytest, Killed).check(t, numbers(t, "2,"+crashesAfterItsPeerGaveUp+","+failsBeforeItConnects, 40))
 }
 
 func TestVerdictsInJUnit(t *testing.T) {

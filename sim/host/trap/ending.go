@@ -95,7 +95,7 @@ func (g *Guest) ended(how Exit, wasTold bool) {
 	}
 	switch {
 	case ruling.Class == supervisor.Crash || g.tests.HasDeclared():
-		failure.Away, failure.ByPolicy, failure.Lost = ruling.Away, ruling.ByPolicy, g.lossBehind(how, wasTold, failure)
+		failure.Away, failure.ByPolicy, failure.Lost = ruling.Away, ruling.ByPolicy, g.lossBehind(how, wasTold, failure, ofTest.Text)
 		g.crashed(failure, ofTest)
 	case ruling.Class == supervisor.Return && g.isServer():
 		g.blame(&g.last) // a shell may have dropped the exit code

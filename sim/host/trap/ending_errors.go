@@ -17,9 +17,10 @@ type ErrorExit struct {
 	Message string // its last words
 }
 
-// lossBehind returns nil unless the program has chosen to exit, after it had lost ZooKeeper.
-func (g *Guest) lossBehind(how Exit, wasTold bool, f history.ProcessFailure) *recorded.Loss {
-	if g.config.Lost == nil || wasTold || !isErrorCode(how) || g.hasTrace(f) {
+// lossBehind returns nil unless the program has chosen to exit, after it had lost ZooKeeper. OfTest is the exception that
+// has ended the body of its test, if any.
+func (g *Guest) lossBehind(how Exit, wasTold bool, f history.ProcessFailure, ofTest string) *recorded.Loss {
+	if g.config.Lost == nil || wasTold || !isErrorCode(how) || g.hasTrace(f, ofTest) {
 		return nil
 	}
 	x := ErrorExit{StartedAt: g.startedAt, Breaks: g.breaks, Message: cmp.Or(f.Reason, f.Error, f.Message)}
@@ -42,9 +43,12 @@ var (
 )
 
 // hasTrace reports whether an exception or a failed test has ended the program. One that it has only logged has not.
-func (g *Guest) hasTrace(f history.ProcessFailure) bool {
+func (g *Guest) hasTrace(f history.ProcessFailure, ofTest string) bool {
 	if f.Test != nil {
-		return !systemExit.MatchString(f.Test.Message) || exitWith0.MatchString(f.Test.Message)
+		ofTest = f.Test.Message
+	}
+	if f.Test != nil || ofTest != "" {
+		return !systemExit.MatchString(ofTest) || exitWith0.MatchString(ofTest)
 	}
 	isLogged := g.wasCaught(f) || g.reader.WasLoggedByJava()
 	return f.Exception != "" && (!isLogged || g.endedThread(f))
