@@ -34,6 +34,8 @@ type step struct {
 	target  target
 	program Restartable
 	refuses bool // its host refuses connections: see awaitExit
+
+	factsBefore int // how many the history had when its process started again
 }
 
 type stepState int

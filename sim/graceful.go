@@ -32,9 +32,11 @@ type Restartable interface {
 const (
 	// HangTime is how long a process gets after its grace period in a restart that lasts until its exit.
 	HangTime = 2 * time.Minute
-	// readyPatience is how long a deploy waits for a server. Its check may need a process that a fault keeps away.
+	// readyPatience is how long a deploy waits for a process to be ready. That may need a process that a fault keeps away.
 	readyPatience = 30 * time.Second
 	readyPoll     = 100 * time.Millisecond
+	// quickStart is less than any pause between two steps. A client that dials within it holds up no deploy.
+	quickStart = 200 * time.Millisecond
 )
 
 // AddRestartable lets graceful restarts reach the guest that has a number in the history. It must be lodged too.
@@ -129,9 +131,14 @@ func (w *World) startAgain(s *step, how history.Cause, killedByFault bool) {
 	}
 	s.lodger().stop(how, s.target.Host.Kill)
 	w.later(w.Kernel.Now().Add(time.Duration(s.clause.For)), func() {
+		s.factsBefore = len(w.Log.Facts)
 		s.lodger().Start()
 		s.lodger().notify(supervisor.AwaitReady)
-		w.awaitReady(s, w.Kernel.Now().Add(readyPatience))
+		until := w.Kernel.Now().Add(readyPatience)
+		w.awaitReady(s, until)
+		if s.target.serverID == 0 {
+			w.later(w.Kernel.Now().Add(quickStart), func() { w.holdForSlowStart(s, until) })
+		}
 	})
 }
 
@@ -143,9 +150,34 @@ func (w *World) awaitReady(s *step, until clock.Instant) {
 	w.endStep(s)
 }
 
+// holdForSlowStart makes the later steps wait for a client, which has no check of its readiness, until it dials again.
+func (w *World) holdForSlowStart(s *step, until clock.Instant) {
+	isStarting := w.Kernel.Now() < until && w.hasYetToDial(s)
+	switch isHeld := slices.Contains(w.deploy.restarting, s); {
+	case isStarting && !isHeld:
+		w.deploy.restarting = append(w.deploy.restarting, s)
+	case !isStarting && isHeld:
+		w.releaseStep(s)
+	}
+	if isStarting {
+		w.later(w.Kernel.Now().Add(readyPoll), func() { w.holdForSlowStart(s, until) })
+	}
+}
+
+// hasYetToDial reports whether only the earlier lives of a step's client have dialed.
+func (w *World) hasYetToDial(s *step) bool {
+	isDial := func(f history.Fact) bool { return f.Kind == history.Dialed && f.Client == s.process() }
+	return !slices.ContainsFunc(w.Log.Facts[s.factsBefore:], isDial) && slices.ContainsFunc(w.Log.Facts[:s.factsBefore], isDial)
+}
+
 func (w *World) endStep(s *step) {
-	d := &w.deploy
 	w.ended(s.clause)
+	w.releaseStep(s)
+}
+
+// releaseStep lets the steps begin that have waited for one.
+func (w *World) releaseStep(s *step) {
+	d := &w.deploy
 	d.restarting, d.calmAt = slices.DeleteFunc(d.restarting, func(other *step) bool { return other == s }), w.Kernel.Now()
 	w.advanceDeploy()
 }
