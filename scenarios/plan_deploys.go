@@ -81,18 +81,23 @@ func (d *draft) deployedRoles() (all []patterns.Deployed) {
 	if d.plan.GuestServers {
 		add(s.service().Roles, server, func(Role) bool { return true }, slices.Contains(s.Faults.Kinds, fault.Kill))
 	}
-	killsClients := s.Settings.Has(settings.Kills) && !slices.Contains(s.excluded, fault.Kill)
-	add(s.Roles, fault.Client, s.restartsClientsGracefully, killsClients && !s.narrowsRequests())
+	if slices.ContainsFunc(s.Roles, s.restartsClientsGracefully) { // narrowsRequests draws many stories
+		killsClients := s.Settings.Has(settings.Kills) && !slices.Contains(s.excluded, fault.Kill)
+		add(s.Roles, fault.Client, s.restartsClientsGracefully, killsClients && !s.narrowsRequests())
+	}
 	return all
 }
 
 // restartsClientsGracefully is false for the clients of a Go, JUnit or pytest test, which are told to stop only after the faults.
-// The other roles of its scenario file are services.
+// The other roles of its scenario file are services, unless they must finish.
 func (s *Scenario) restartsClientsGracefully(r Role) bool {
+	if r.Command == nil || s.startsOnce {
+		return false
+	}
 	const ofFramework = settings.Framework | settings.OneProgram
 	isTest := s.System == nil || s.HasGoProcesses() || s.Settings.Facts&ofFramework == ofFramework || r.marksItsTest()
 	isDriven := s.System.ReadyWorkload() != nil && r.Name == driver.Role
-	return !s.startsOnce && (r.Command.Previous != nil || !isTest && !isDriven)
+	return r.Command.Previous != nil || !isTest && !isDriven && !r.FinishesByDefault()
 }
 
 // admitGraceful refuses a graceful restart of anything but a real process.

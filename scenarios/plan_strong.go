@@ -15,22 +15,30 @@ import (
 
 // IsStrong reports whether a seed of the scenario is strong. That depends only on its number and on the test's settings.
 func IsStrong(s *Scenario, seed uint64) bool {
+	return HasStrongSeeds(s) && s.hasStrongNumber(seed)
+}
+
+func (s *Scenario) hasStrongNumber(seed uint64) bool {
 	isEarlyInGo := s.Settings.Facts&settings.GoProgram != 0 && seed <= defaults.FirstStrongGoSeeds
-	return HasStrongSeeds(s) && (s.isThorough() || isEarlyInGo || defaults.IsStrongSeed(seed))
+	return s.isThorough() || isEarlyInGo || defaults.IsStrongSeed(seed)
 }
 
 // HasStrongSeeds reports whether the first seeds are strong. It is false for a test that has turned off all default modes, even
 // if it asks for some of them again.
-func HasStrongSeeds(s *Scenario) bool {
-	isOn := func(m settings.Mode) bool { return m.Default && !s.Settings.Omits(m.Name) }
-	return s.takesDefaultModes() && slices.ContainsFunc(settings.Modes, isOn)
+func HasStrongSeeds(s *Scenario) bool { return s.keepsADefaultMode() && s.takesDefaultModes() }
+
+func (s *Scenario) keepsADefaultMode() bool {
+	return slices.ContainsFunc(settings.Modes, func(m settings.Mode) bool { return m.Default && !s.Settings.Omits(m.Name) })
 }
 
 // takesDefaultModes is false for built-in scenarios, for a test that has chosen its kinds of faults, and for programs that
 // must finish, which a restart would begin again.
 func (s *Scenario) takesDefaultModes() bool {
-	mustFinish := s.System != nil && len(s.finishingRoles()) > 0
-	return s.Settings.Facts&settings.OwnTest != 0 && s.unknownGuests && s.Production && s.Faults.Max > 0 && !mustFinish
+	return s.hasDefaultFaults() && (s.System == nil || len(s.finishingRoles()) == 0)
+}
+
+func (s *Scenario) hasDefaultFaults() bool {
+	return s.Settings.Facts&settings.OwnTest != 0 && s.unknownGuests && s.Production && s.Faults.Max > 0
 }
 
 // asksFor reports whether the test itself has turned a mode on.
@@ -81,7 +89,8 @@ func (s *Scenario) forTry(t planner.Try) *Scenario {
 		old := *s
 		old.startsPrevious, s = true, &old
 	}
-	if t.OfRoot {
+	// A load that must finish has no strong seeds, but the services beside it are deployed as often as if it had.
+	if t.OfRoot || patterns.IsDeploy(t.Pattern) && s.hasDefaultFaults() && s.keepsADefaultMode() && s.hasStrongNumber(t.Seed) {
 		return s.strengthened()
 	}
 	return s.forSeed(t.Seed)

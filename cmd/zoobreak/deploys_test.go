@@ -78,7 +78,6 @@ faults: {spare: user}`
 
 // huntDeploy runs strong seeds of a server, which has a previous version unless that flaw is empty.
 func huntDeploy(t *testing.T, flaw, previousFlaw string, flags ...string) result {
-	dir := t.TempDir()
 	file := "probe: bash -c 'exec 3</dev/tcp/service1/8080'\nroles:\n  - {name: service, server: true, disk: true, ready: 8080, command: python3 -S s.py 2 " + flaw
 	if previousFlaw != "" {
 		file += ", previous: python3 -S s.py 1 " + previousFlaw
@@ -86,7 +85,13 @@ func huntDeploy(t *testing.T, flaw, previousFlaw string, flags ...string) result
 	if file += "}"; flaw == "waits-for-clients" {
 		file += idleClient
 	}
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "s.py"), []byte(stoppingServer), 0o666))
+	return huntFirstSeed(t, file, stoppingServer, flags...)
+}
+
+// huntFirstSeed runs the first seed of a scenario file, whose program is s.py.
+func huntFirstSeed(t *testing.T, file, program string, flags ...string) result {
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "s.py"), []byte(program), 0o666))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "s.yaml"), []byte(file), 0o666))
 	c := exec.Command(binary, append([]string{"hunt", "s.yaml", "--seeds", "1", "--workers", "1", "--shrink", "0"}, flags...)...)
 	c.Dir, c.Env = dir, slowtest.ShortEnv("PATH=/usr/bin:/bin", "XDG_CACHE_HOME="+dir, "ZOOBREAK_WITHOUT=thorough")
@@ -128,11 +133,47 @@ func TestAFindingSaysWhichVersionsItNeeds(t *testing.T) {
 	assert.Equal(t, 1, r.code, r.out+r.err)
 	assert.Contains(t, r.out, "The failure does not need the upgrade")
 
-	for _, flaw := range []string{"crashes", "hangs"} {
-		r = huntDeploy(t, "none", flaw)
-		assert.Equal(t, 2, r.code, r.out+r.err)
-		assert.Contains(t, r.out+r.err, "1 of 1 deploys have tested nothing: the previous version breaks process-")
+	r = huntDeploy(t, "none", "crashes")
+	assert.Equal(t, 2, r.code, r.out+r.err)
+	assert.Contains(t, r.out+r.err, "1 of 1 deploys have tested nothing: the previous version breaks process-")
+	r = huntDeploy(t, "none", "hangs")
+	assert.Zero(t, r.code, "the release that repairs a shutdown has a verdict: %s%s", r.out, r.err)
+}
+
+func TestAServerIsRestartedGracefullyBesideALoadThatMustFinish(t *testing.T) {
+	if enterLibrary(t, []string{"/usr/bin/python3"}) == nil {
+		return
 	}
+	const roles = `roles:
+  - {name: service, server: true, ready: 8080, command: python3 -S s.py 2 hangs}
+  - {name: load, finish: true, command: sleep 8}
+probe: bash -c 'exec 3</dev/tcp/service1/8080'
+`
+	r := huntFirstSeed(t, roles, stoppingServer)
+	assert.Equal(t, 1, r.code, r.out+r.err)
+	assert.Contains(t, r.out, "rule process-hang")
+}
+
+// slowWorker needs 8 s to start. Its first version cannot read what its second has written.
+const slowWorker = `import os, sys, time, kazoo.client
+time.sleep(8 if sys.argv[1] == "2" else 0)
+forever = {"max_tries": -1, "max_delay": 0.5}
+zk = kazoo.client.KazooClient(os.environ["ZOOKEEPER"], timeout=4, connection_retry=forever, command_retry=forever)
+zk.start_async().wait()
+if sys.argv[1] == "2":
+    zk.retry(zk.ensure_path, "/format-2")
+elif zk.retry(zk.exists, "/format-2"):
+    print("zoobreak: fail unknown format", flush=True)
+time.sleep(1e6)
+`
+
+func TestARollWaitsForAClientThatStartsSlowly(t *testing.T) {
+	if !withKazoo(t) {
+		return
+	}
+	r := huntFirstSeed(t, "roles: [{name: worker, command: python3 s.py 2, previous: python3 s.py 1}]", slowWorker, "--without", "pauses")
+	assert.Equal(t, 1, r.code, r.out+r.err)
+	assert.Contains(t, r.out, "needs the upgrade and a rollback")
 }
 
 func TestAnUpgradeChangesTheImageAndKeepsTheData(t *testing.T) {

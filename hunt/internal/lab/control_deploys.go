@@ -26,7 +26,7 @@ func controlGrace(r *Runner, m made) (trial.Result, error) {
 	isHang := func(f outcome.Finding) bool {
 		return f.Rule == string(history.Hung) && verdict.Reported(m.Accepted, f, false)
 	}
-	for _, step := range overdueSteps(out, plan) {
+	for _, step := range overdueSteps(out, plan, scenarios.HasTwoVersions(m.Of.Scenario, plan)) {
 		patient := plan.UntilExit(step)
 		control, err := r.Outcome(m.Of.Trial(trial.AwaitExit, patient, 0))
 		if err != nil {
@@ -42,11 +42,12 @@ func controlGrace(r *Runner, m made) (trial.Result, error) {
 
 func isOverdue(f outcome.FaultCount) bool { return f.Overdue }
 
-// overdueSteps returns the last step that has needed SIGKILL, and the first. In an upgrade, the last is likeliest to stop the
-// new version. Each costs a run, and the turns of a hunt give every role one of these places.
-func overdueSteps(out *outcome.Outcome, plan *scenarios.Plan) (steps []int) {
-	for i := range plan.Faults {
-		if i < len(out.Faults) && out.Faults[i].Overdue {
+// overdueSteps returns the last step that has needed SIGKILL, and the first. Each costs a run, and the turns of a hunt give every
+// role one of these places. A hang of the previous version is not asked for: SIGKILL ends it, and the deploy is tested all the same.
+func overdueSteps(out *outcome.Outcome, plan *scenarios.Plan, hasPrevious bool) (steps []int) {
+	for i, c := range plan.Faults {
+		stopsPrevious := hasPrevious && c.Kind == fault.Upgrade
+		if i < len(out.Faults) && out.Faults[i].Overdue && !stopsPrevious {
 			steps = append(steps, i)
 		}
 	}
