@@ -121,7 +121,7 @@ func doubt(e *entry, cause string) decision {
 	return decision{ruling: recorded.Doubted, proven: e.kind == recorded.ProgrammingError, warning: history.Warning{
 		Kind: warnings.FailureInDoubt, Rule: e.Rule, Subject: e.subject(),
 		Message: fmt.Sprintf("this may be a bug, or may only follow from %s: %s", cause, e.quote()),
-		Remedy:  "check whether the program is wrong; ZOOBREAK_STRICT=1 makes this a finding, with a plan",
+		Remedy:  "check whether the program is wrong; the setting strict makes this a finding, with a plan",
 	}}
 }
 

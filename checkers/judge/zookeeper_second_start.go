@@ -48,7 +48,8 @@ var (
 		wire.NoNode:     regexp.MustCompile(`(?i)no[ _]?node|node does not exist`),
 	}
 	// refusesDuplicate matches the same from other services, whose requests the history lacks.
-	refusesDuplicate = regexp.MustCompile(`(?i)duplicate (key|entry)|unique constraint|\b(table|relation|topic|index|database|bucket)\b.*already exists`)
+	refusesDuplicate = regexp.MustCompile(`(?i)duplicate (key|entry)|unique constraint|\b409\b.*\bconflict|` +
+		`\b(table|relation|topic|index|database|bucket)\b.*already exists`)
 	sequenceNumber   = regexp.MustCompile(`\d{10}$`)
 )
 
@@ -91,7 +92,7 @@ func (j *judge) cannotStartTwice(r repetition, failure string) history.Warning {
 		Kind: warnings.FaultUntested, Subject: cannotStartTwice,
 		Message: fmt.Sprintf("%s: after a restart with no other fault, the second life of %s %s, so the other seeds ran without kills. The failure: %s",
 			cannotStartTwice, j.HostName(r.client), r.what, failure),
-		Remedy: "put the number of the life into the names (p.Life() in Go, and elsewhere the process id), or set without=kills",
+		Remedy: "put the number of the life into the names (p.Life() in Go, and elsewhere the time of its start), or set without=kills",
 	}
 }
 
@@ -141,7 +142,7 @@ func (j *judge) repetitionBehind(e *entry, repeated []repetition) *repetition {
 		text = string(op.Path)
 	}
 	isOwnFailure := e.failure != nil || e.attempt != nil
-	if isOwnFailure && !j.usesZooKeeper(e.process) && j.KilledAfter(e.process, 0) && refusesDuplicate.MatchString(text) {
+	if isOwnFailure && j.KilledAfter(e.process, 0) && refusesDuplicate.MatchString(text) {
 		return &repetition{client: e.process, at: e.at, what: "repeated a write"}
 	}
 	// These name a rule or an assertion, and need not name the data.

@@ -3,6 +3,7 @@ package main_test
 import (
 	"os/exec"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -89,6 +90,10 @@ func TestAnOverlapThatNeedsAnUnaskedPauseIsANote(t *testing.T) {
 	r := hunt("-v")
 	require.Zero(t, r.code, r.out)
 	assert.Contains(t, r.out, "with=pauses makes this a finding")
+	r = huntByDefault(t, strings.Replace(holdsLock, "doubt = ", "threading.Timer(1, {}.pop, [0]).start()\ndoubt = ", 1), "",
+		"--clients=2", "--seeds=5..5", "--without=thorough,kills,expire")
+	assert.Equal(t, 1, r.code, r.out)
+	assert.NotContains(t, r.out, "ME-belief [limitation]", "an unrelated bug makes the overlap no finding")
 	for _, r := range []result{hunt("--with=pauses"), hunt("--strict")} {
 		assert.Equal(t, 1, r.code, r.out)
 		assert.Contains(t, r.out, "ME-belief [limitation]")

@@ -11,15 +11,14 @@ import (
 )
 
 // controlPauses asks whether an overlap needs pauses that the test has not asked for. Only the runs of seeds are asked, so a
-// saved plan keeps its finding.
+// saved plan keeps its finding. Another finding that needs the pauses may be the harm of the overlap, which then stands.
 func controlPauses(r *Runner, m made) (trial.Result, error) {
 	out, s := m.Result.Outcome, m.Of.Scenario
 	if out == nil || s == nil || m.Purpose != trial.Search {
 		return m.Result, nil
 	}
-	isOpen := func(f outcome.Finding) bool { return !verdict.Accepts(m.Accepted, f) }
-	isHarm := func(f outcome.Finding) bool { return !judge.IsBareOverlap(f) || s.Expected != nil && s.Expected(f) }
-	if open := slices.DeleteFunc(out.Findings(), func(f outcome.Finding) bool { return !isOpen(f) }); len(open) == 0 || slices.ContainsFunc(open, isHarm) {
+	overlaps, others := openFindings(out, m.Accepted)
+	if len(overlaps) == 0 || s.Expected != nil && slices.ContainsFunc(overlaps, s.Expected) {
 		return m.Result, nil
 	}
 	plan, err := r.planOf(m.Trial)
@@ -27,8 +26,26 @@ func controlPauses(r *Runner, m made) (trial.Result, error) {
 		return m.Result, err
 	}
 	control, err := r.Outcome(m.Of.Trial(trial.Control, plan, 0))
-	if err == nil && control.Verdict != outcome.Unknown && !slices.ContainsFunc(control.Findings(), isOpen) {
+	if err != nil || control.Verdict == outcome.Unknown {
+		return m.Result, err
+	}
+	if left, unrelated := openFindings(control, m.Accepted); len(left) == 0 && slices.Equal(unrelated, others) {
 		judge.NotePausedOverlaps(out)
 	}
-	return m.Result, err
+	return m.Result, nil
+}
+
+// openFindings returns the overlaps without a lost update that are not accepted, and the sorted signatures of the other findings.
+func openFindings(out *outcome.Outcome, accepted []string) (overlaps []outcome.Finding, others []string) {
+	for _, f := range out.Findings() {
+		switch {
+		case verdict.Accepts(accepted, f):
+		case judge.IsBareOverlap(f):
+			overlaps = append(overlaps, f)
+		default:
+			others = append(others, f.Signature)
+		}
+	}
+	slices.Sort(others)
+	return overlaps, others
 }
