@@ -59,6 +59,8 @@ type Found struct {
 	Budget *effort.Budget
 	// Variant counts the findings with its signature that the hunt has told before it.
 	Variant int
+	// Symptoms are the names of the findings that the hunt's list has put under this one.
+	Symptoms []string
 }
 
 // Seen returns a finding as one run of a plan showed it: neither shrunk nor replayed.

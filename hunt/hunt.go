@@ -235,7 +235,8 @@ func (h *hunt) seeAll(j job, run judgedRun) {
 // see keeps the first finding of each key. One that fails its scenario replaces one that another scenario expects.
 func (h *hunt) see(seen Found) {
 	signature := seen.Finding.Signature
-	if i := slices.IndexFunc(h.seen, func(f Found) bool { return keyOf(f.Finding) == keyOf(seen.Finding) }); i >= 0 {
+	i := slices.IndexFunc(h.seen, func(f Found) bool { return keyOf(f.Finding) == keyOf(seen.Finding) })
+	if i >= 0 && !h.failsNewAssertion(seen.Finding) {
 		if h.unexpected(h.seen[i]) || !h.unexpected(seen) {
 			return
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -72,6 +73,7 @@ func causesFirst(a, b Found) int {
 
 func (e *entryOfList) add(f Found) {
 	e.worst = min(e.worst, f.harm())
+	e.Symptoms = append(e.Symptoms, f.Name())
 	if s := f.Finding.Signature; s != e.Finding.Signature && !slices.Contains(e.symptoms, s) {
 		e.symptoms = append(e.symptoms, s)
 	}
@@ -80,7 +82,7 @@ func (e *entryOfList) add(f Found) {
 // isSymptomOf reports whether the shrunk plan of a bug is enough for a finding that has had no triage. Two bugs that need no fault
 // show in every run, so being seen together says nothing about those.
 func (h *hunt) isSymptomOf(bug, f Found) bool {
-	if bug.Reproduced == 0 || !shows(bug.Outcome, f.Finding) || bug.Finding.Defect != f.Finding.Defect {
+	if bug.Reproduced == 0 || !shows(bug.Outcome, f.Finding) || bug.Finding.Defect != f.Finding.Defect || areOtherAssertions(bug.Finding, f.Finding) {
 		return false
 	}
 	return f.Finding.Defect != "" || mayExplain(bug, f) || hasFaults(bug.Plan) && slices.Contains(h.companions[keyOf(f.Finding)], keyOf(bug.Finding))
@@ -90,6 +92,8 @@ func (h *hunt) isSymptomOf(bug, f Found) bool {
 func isSameBug(bug, f Found) bool {
 	a, b := bug.Finding, f.Finding
 	switch {
+	case areOtherAssertions(a, b):
+		return false
 	case keyOf(a) == keyOf(b): // triage has not confirmed the name of a defect
 		return true
 	case bug.Reproduced == 0 || a.Defect != b.Defect:
@@ -101,9 +105,22 @@ func isSameBug(bug, f Found) bool {
 	}
 	calls, hasSameRule := offendingCall(bug), a.Rule == b.Rule && a.Class == b.Class
 	if len(calls) == 0 { // as for a stock server
-		return hasSameRule && !recorded.IsPropertyRule(a.Rule) && bug.harm() != crash && needsFaultsOf(f, bug)
+		isNamedByUser := recorded.IsPropertyRule(a.Rule) || a.Rule == string(history.DeclaredFailure)
+		return hasSameRule && !isNamedByUser && bug.harm() != crash && needsFaultsOf(f, bug)
 	}
 	return (hasSameRule || bug.harm() == stall && f.harm() == stall) && slices.Equal(calls, offendingCall(f))
+}
+
+// areOtherAssertions reports whether two failures of a Go test, which all have one signature, are at different lines.
+func areOtherAssertions(a, b outcome.Finding) bool {
+	return a.Assertion != nil && b.Assertion != nil && *a.Assertion != *b.Assertion
+}
+
+// failsNewAssertion reports whether a finding gets an entry beside those with its signature. A hunt that keeps going finds it as a variant.
+func (h *hunt) failsNewAssertion(f outcome.Finding) bool {
+	alike := slices.DeleteFunc(slices.Clone(h.seen), func(g Found) bool { return keyOf(g.Finding) != keyOf(f) })
+	isSame := func(g Found) bool { return !areOtherAssertions(g.Finding, f) }
+	return h.lists && !h.KeepGoing && len(alike) < maxVariants && !slices.ContainsFunc(alike, isSame)
 }
 
 // needsFaultsOf reports whether the shrunk plan of a finding has each kind of fault that the plan of a bug has.

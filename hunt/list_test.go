@@ -42,6 +42,8 @@ func TestAHuntFinishesItsStrongSeedsAndListsTheWorstBugFirst(t *testing.T) {
 		p := s.play("", 0)
 		require.Equal(t, []string{"item-processed", programs.LockGranted, programs.GoroutineLeak, "ME-belief"}, rulesOf(t, p))
 		assert.Contains(t, fmt.Sprint(p.found[1].Notes), hang.finding().Signature)
+		assert.Len(t, p.found[1].Symptoms, 1)
+		assert.Empty(t, p.found[0].Symptoms)
 		assert.Equal(t, []uint64{1, 2, 3, 4, 5, 6, 7, 8, laterStrong}, p.seeds)
 		assert.Equal(t, 4, p.Findings)
 	}

@@ -193,7 +193,8 @@ func (p *printer) saveAsSeen(f hunt.Found) {
 // removeSymptoms removes the drafts of the findings that a list has put under another.
 func (p *printer) removeSymptoms(listed []hunt.Found) {
 	for _, name := range p.drafts {
-		if p.config.Lists() && !slices.ContainsFunc(listed, func(f hunt.Found) bool { return f.Name() == name }) {
+		isSymptom := slices.ContainsFunc(listed, func(f hunt.Found) bool { return slices.Contains(f.Symptoms, name) })
+		if isSymptom && !slices.ContainsFunc(listed, func(f hunt.Found) bool { return f.Name() == name }) {
 			os.RemoveAll(filepath.Join(p.dir, name)) // one that stays is still a true finding
 		}
 	}
