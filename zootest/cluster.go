@@ -91,6 +91,22 @@ func (c Cluster) settings() settings.Settings {
 	return x
 }
 
+// lostModes returns the fields that ask for faults which this tier does not have.
+func (c Cluster) lostModes() (fields []string) {
+	add := func(field string, isLost bool) {
+		if isLost {
+			fields = append(fields, field)
+		}
+	}
+	sparesClients := !controlled(c.Clients...)
+	add("ClientPauses", c.ClientPauses && sparesClients)
+	add("ClientKills", c.ClientKills && sparesClients)
+	add("ClientClocks", c.ClientClocks && sparesClients)
+	add("ClientSlowness", c.ClientSlowness && sparesClients)
+	add("ServerClocks", c.ServerClocks && !controlled(c.Servers...))
+	return fields
+}
+
 func (c Cluster) rebuild(x settings.Settings) (*scenarios.Scenario, error) {
 	c.Timeout, c.Duration, c.Settle = x.Session, x.Duration, x.Settle
 	return c.Scenario(), nil
@@ -120,5 +136,5 @@ func HuntCluster(t *testing.T, c Cluster, options ...Option) {
 	if !controlled(s.Service.Roles...) {
 		t.Log("zootest: only the network fails under plain go test: run this test with zoobreak test to also kill and pause servers")
 	}
-	blueprint{scenario: s, rebuild: c.rebuild, options: options}.hunt(t)
+	blueprint{scenario: s, rebuild: c.rebuild, options: options, lostModes: c.lostModes()}.hunt(t)
 }

@@ -92,6 +92,8 @@ type blueprint struct {
 	facts    settings.Needs
 	options  []Option
 	asked    settings.Settings // by the fields of a World, with the faults that this form lacks
+	// lostModes are the fields of a Cluster whose faults this tier lacks.
+	lostModes []string
 	// asProcesses returns the same test with the setting processes. It is nil if this one has that, or cannot.
 	asProcesses func() (blueprint, error)
 }
@@ -161,7 +163,7 @@ func (h *goTest) admitSettings() {
 }
 
 // warnOfSettings names those that have no effect in any form that runs.
-func (h *goTest) warnOfSettings() {
+func (h *goTest) warnOfSettings(b blueprint) {
 	h.t.Helper()
 	for _, w := range (&hunt.Config{Scenarios: h.test.Scenarios, Second: h.second}).Strongest()[0].Settings.Warnings {
 		h.warn(reports.Warning{Warning: w})
@@ -169,5 +171,8 @@ func (h *goTest) warnOfSettings() {
 	h.warnOfLostTierB()
 	if h.settings.Has(settings.Threads) && h.scenario.HasInProcessGuests() && !guest.Exact {
 		h.warnOfLostMode("threads", "SlowThreads delays no goroutine under plain go test: run this test with zoobreak test")
+	}
+	if lost := strings.Join(b.lostModes, ", "); lost != "" && !h.settings.NoFaults {
+		h.warnOfLostMode(lost, "plain go test has no faults for "+lost+": run this test with zoobreak test")
 	}
 }

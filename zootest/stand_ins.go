@@ -6,8 +6,10 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"maps"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -24,8 +26,8 @@ func standInsAmong(variables []*ast.Object, file *ast.File, path string) (names 
 	for _, v := range variables {
 		isLocal := file.Scope.Lookup(v.Name) != v
 		makesMutable := func(e ast.Expr) bool {
-			return containsNode(e, func(n ast.Node) bool { return makesContainer(n) || isLocal && callsForeignConstructor(n) }) ||
-				containsName(e, mutable)
+			isForeign := containsNode(e, callsForeignConstructor) || pointsToForeignType(e)
+			return containsNode(e, makesContainer) || isLocal && isForeign || containsName(e, mutable)
 		}
 		if slices.ContainsFunc(originsOf(v), makesMutable) {
 			names = append(names, v.Name)
@@ -34,14 +36,15 @@ func standInsAmong(variables []*ast.Object, file *ast.File, path string) (names 
 	return names
 }
 
-// originsOf returns the type and the values in the declaration of a variable, without functions. A parameter has none: its value is
-// mostly a part of the test's table.
+// originsOf returns the type and the values in the declaration of a variable or a parameter, without functions.
 func originsOf(v *ast.Object) (all []ast.Expr) {
 	switch d := v.Decl.(type) {
 	case *ast.AssignStmt:
 		all = valuesAt(slices.IndexFunc(d.Lhs, func(e ast.Expr) bool { return containsName(e, map[string]bool{v.Name: true}) }), d.Rhs)
 	case *ast.ValueSpec:
 		all = append(valuesAt(slices.IndexFunc(d.Names, func(n *ast.Ident) bool { return n.Name == v.Name }), d.Values), d.Type)
+	case *ast.Field:
+		all = []ast.Expr{d.Type}
 	}
 	isFunction := func(n ast.Node) bool { _, is := n.(*ast.FuncType); return is }
 	return slices.DeleteFunc(all, func(e ast.Expr) bool { return e == nil || containsNode(e, isFunction) })
@@ -67,8 +70,27 @@ func makesContainer(n ast.Node) bool {
 	return false
 }
 
-// statelessPackages have constructors whose values carry nothing from one client to another.
-var statelessPackages = []string{"errors", "log", "slog", "zap", "assert", "require", "strings"}
+var (
+	// statelessPackages have values that carry nothing from one client to another.
+	statelessPackages = []string{"errors", "log", "slog", "zap", "assert", "require", "strings", "testing", "regexp", "url", "zootest"}
+	// statelessType matches the names of such types in any package.
+	statelessType = regexp.MustCompile(`(Config|Options|Settings|Params|Logger)$`)
+)
+
+// pointsToForeignType holds for the type *p.T, and for the value &p.T{}. The source of that package is not read.
+func pointsToForeignType(e ast.Expr) bool {
+	var pointee ast.Expr
+	switch e := e.(type) {
+	case *ast.StarExpr:
+		pointee = e.X
+	case *ast.UnaryExpr:
+		if literal, isLiteral := e.X.(*ast.CompositeLit); isLiteral {
+			pointee = literal.Type
+		}
+	}
+	t, isForeign := pointee.(*ast.SelectorExpr)
+	return isForeign && !slices.Contains(statelessPackages, types.ExprString(t.X)) && !statelessType.MatchString(t.Sel.Name)
+}
 
 func callsForeignConstructor(n ast.Node) bool {
 	call, isCall := n.(*ast.CallExpr)
@@ -79,23 +101,26 @@ func callsForeignConstructor(n ast.Node) bool {
 	return strings.HasPrefix(name, "New") && !slices.Contains(statelessPackages, owner)
 }
 
-// mutableNames returns the types of a package that a function changes through its receiver or a parameter, and the functions that
-// return them.
+// mutableNames returns the types of a package that a function changes through its receiver or a parameter, its interfaces, which may
+// hold those, and the functions that return either.
 func mutableNames(dir string) map[string]bool {
-	functions := functionsIn(dir)
-	types := map[string]bool{}
+	functions, interfaces := declarationsIn(dir)
+	mutable := map[string]bool{}
+	for _, name := range interfaces {
+		mutable[name] = !statelessType.MatchString(name)
+	}
 	for _, f := range functions {
 		for n := range ast.Preorder(f) {
 			for _, e := range changedBy(n) {
 				if name := typeChangedIn(e); name != "" {
-					types[name] = true
+					mutable[name] = true
 				}
 			}
 		}
 	}
-	all := maps.Clone(types)
+	all := maps.Clone(mutable)
 	for _, f := range functions {
-		if f.Recv == nil && f.Type.Results != nil && containsName(f.Type.Results, types) {
+		if f.Recv == nil && f.Type.Results != nil && containsName(f.Type.Results, mutable) {
 			all[f.Name.Name] = true
 		}
 	}
@@ -121,21 +146,26 @@ func typeChangedIn(e ast.Expr) string {
 	return ""
 }
 
-// functionsIn leaves out the files that cannot be read.
-func functionsIn(dir string) (all []*ast.FuncDecl) {
+// declarationsIn leaves out the files that cannot be read.
+func declarationsIn(dir string) (functions []*ast.FuncDecl, interfaces []string) {
 	paths, _ := filepath.Glob(filepath.Join(dir, "*.go"))
 	for _, path := range paths {
 		file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
 		if err != nil {
 			continue
 		}
-		for _, d := range file.Decls {
-			if f, isFunction := d.(*ast.FuncDecl); isFunction {
-				all = append(all, f)
+		for n := range ast.Preorder(file) {
+			switch d := n.(type) {
+			case *ast.FuncDecl:
+				functions = append(functions, d)
+			case *ast.TypeSpec:
+				if _, isInterface := d.Type.(*ast.InterfaceType); isInterface {
+					interfaces = append(interfaces, d.Name.Name)
+				}
 			}
 		}
 	}
-	return all
+	return functions, interfaces
 }
 
 func containsName(root ast.Node, names map[string]bool) bool {

@@ -1,9 +1,12 @@
 package zootest
 
 import (
+	"bytes"
+	"crypto/tls"
 	"errors"
 	"expvar"
 	"path/filepath"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -87,6 +90,22 @@ func init() {
 				}
 				readRoot(p)
 				idles(p)
+			})
+		}},
+		{Name: "HasTwoWrongAssertions", F: func(t *testing.T) {
+			Hunt(t, World{Servers: 1, Clients: 1}, func(p *Process) {
+				readRoot(p)
+				if p.Life() > 1 {
+					t.Error("after a restart")
+				} else if idles(p); p.Elapsed() > time.Minute {
+					t.Error("after a long fault")
+				}
+			})
+		}},
+		{Name: "AsksForKillsInACluster", F: func(t *testing.T) {
+			HuntCluster(t, Cluster{
+				Servers: []Role{{Name: "store", Count: 1, Run: func(p *Process) { <-p.Context().Done() }}},
+				Clients: []Role{{Name: "user", Count: 1, Run: idles}}, ClientKills: true,
 			})
 		}},
 		{Name: "RegistersTwice", F: func(t *testing.T) {
@@ -222,4 +241,32 @@ func TestOnlySomeCapturesMislead(t *testing.T) {
 	})
 	require.Equal(t, []string{"inside", "total"}, c.changed)
 	require.Equal(t, []string{"rows", "total"}, c.misleading())
+}
+
+type rowCounter interface{ next() int }
+
+func TestAStandInMisleadsAlsoAsAParameterOrFromAnotherPackage(t *testing.T) {
+	buffer, security := &bytes.Buffer{}, &tls.Config{}
+	program := func(own *standIn, abstract rowCounter, foreign *expvar.Int, pause time.Duration) func(*Process) {
+		return func(p *Process) {
+			t.Log(own, abstract, foreign, pause, buffer, security)
+		}
+	}
+	require.Equal(t, []string{"abstract", "buffer", "foreign", "own"}, capturesOf(program(nil, nil, nil, 0)).misleading())
+}
+
+func TestEachFailingAssertionHasAnEntryAndAPlan(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	output := withStrongSeeds(t, dir, "HasTwoWrongAssertions", false)
+	require.Contains(t, output, "after a restart")
+	require.Contains(t, output, "after a long fault")
+	require.Len(t, files(t, filepath.Join(dir, kept, "*.json")), 2)
+}
+
+func TestAClusterHasNoVerdictWithoutTheFaultsThatItAsksFor(t *testing.T) {
+	t.Parallel()
+	passed, output := victim(t, t.TempDir(), "^AsksForKillsInACluster$", "-zoobreak.seeds=1..2")
+	require.Equal(t, guest.Exact, passed, output)
+	require.Equal(t, !guest.Exact, strings.Contains(output, "no faults for ClientKills"), output)
 }

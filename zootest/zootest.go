@@ -121,8 +121,8 @@ func (w World) orDefault() World {
 }
 
 // Hunt runs the program on every client of the world, once for each seed. The seeds are fixed, so that a commit has one
-// verdict: 100 of them, or 20 under -short, unless flags choose others. Plans saved under testdata/zoobreak run first. The
-// test fails at the first failure, which is shrunk and replayed.
+// verdict: 100 of them, or 20 under -short, unless flags choose others. Plans saved under testdata/zoobreak run first. After
+// a failure the hunt finishes its strong seeds, and lists each distinct bug with a shrunk plan.
 //
 // A first run without faults decides whether the clients share a process, are processes, or both: see the package's overview.
 //
@@ -211,7 +211,7 @@ func (h *goTest) carryOut(b blueprint) {
 	defer cancel()
 	h.completeTest()
 	h.chooseWay(ctx, b, workers)
-	h.warnOfSettings()
+	h.warnOfSettings(b)
 	h.warnIfUnreadable()
 	h.run(ctx)
 	if report && !h.isRefused {

@@ -39,7 +39,7 @@ func cluster(local bool) zootest.Cluster {
 			}
 		}}},
 		Probe:    writeAndRead,
-		Duration: 5 * time.Second, Settle: 6 * time.Second, ServerClocks: true,
+		Duration: 5 * time.Second, Settle: 6 * time.Second, ServerClocks: guest.Exact,
 	}
 }
 
