@@ -50,7 +50,7 @@ var (
 	// refusesDuplicate matches the same from other services, whose requests the history lacks.
 	refusesDuplicate = regexp.MustCompile(`(?i)duplicate (key|entry)|unique constraint|\b409\b.*\bconflict|` +
 		`\b(table|relation|topic|index|database|bucket)\b.*already exists`)
-	sequenceNumber   = regexp.MustCompile(`\d{10}$`)
+	sequenceNumber = regexp.MustCompile(`\d{10}$`)
 )
 
 // guardSecondStart takes the verdict from a quiet restart that has failed by a repetition, and from what has followed that.
@@ -59,7 +59,7 @@ func (j *judge) guardSecondStart(out *outcome.Outcome) {
 		return
 	}
 	items := j.repeatedItems()
-	repeated := slices.Concat(items, j.repeatedNodes())
+	repeated := slices.Concat(items, j.repeatedNodes(), j.repeatedUpdates())
 	failing := slices.DeleteFunc(slices.Clone(j.entries), func(e *entry) bool { return !j.mayFollowFromRepetition(e) })
 	for _, cause := range failing {
 		r := j.repetitionBehind(cause, repeated)
@@ -241,8 +241,14 @@ func (j *judge) recreation(t *held.Transaction, change *history.Fact, name strin
 	if parent := change.Path.Parent(); parent != "/" {
 		r.names = append(r.names, string(parent))
 	}
-	if op := held.Last(j.Requests(t.Author, 0, t.Seq), func(op *history.Op) bool { return op.Session == t.Session && op.Xid == t.Xid }); op != nil {
-		r.position = op.Call
-	}
+	r.position = j.positionOfRequest(t)
 	return r
+}
+
+// positionOfRequest returns that of the request behind a transaction, or 0.
+func (j *judge) positionOfRequest(t *held.Transaction) uint64 {
+	if op := held.Last(j.Requests(t.Author, 0, t.Seq), func(op *history.Op) bool { return op.Session == t.Session && op.Xid == t.Xid }); op != nil {
+		return op.Call
+	}
+	return 0
 }

@@ -63,6 +63,32 @@ func TestTheFirstKillShowsWhetherATestCanStartTwice(t *testing.T) {
 	}
 }
 
+// countsToTen ends with a check of the total of two clients. A sequential node tells whether a life is a second one. With "resets",
+// that life counts from 0 again, and with "endless" it has a bug while it counts on.
+const countsToTen = patientKazoo + `is_second = int(zk.retry(zk.create, "/life", sequence=True)[5:]) > 1
+counter = zk.Counter("/total")
+if is_second and mode == "resets":
+    zk.set("/total", b"0")
+for i in range(1000 if mode == "endless" else 10):
+    counter += 1
+    assert not (is_second and mode == "endless" and i == 2), "/total is wrong"
+    time.sleep(0.01 if mode in ("quick", "resets") else 0.25)
+if counter.value > 20 or is_second and mode == "resets":
+    print("zoobreak: fail /total is wrong", flush=True)
+time.sleep(1e6)
+`
+
+func TestALoadOfAFixedNumberOfUpdatesCannotStartTwice(t *testing.T) {
+	if !withKazoo(t) {
+		return
+	}
+	for mode, isRepeated := range map[string]bool{"quick": true, "slow": true, "resets": false, "endless": false} {
+		r := huntByDefault(t, countsToTen, mode, "--clients=2", "--seeds=4..4", "--without=thorough,pauses,reset,expire", "--no-neighbors")
+		assert.Contains(t, r.out, "/total is wrong")
+		assert.Equal(t, isRepeated, strings.Contains(r.out, "made its 10 updates of /total again"), r.out)
+	}
+}
+
 // holdsLock gives up its lock as soon as its connection is in doubt, so only a pause makes two holders.
 const holdsLock = patientKazoo + `import threading
 doubt = threading.Event()
