@@ -39,6 +39,20 @@ func (d *ledger) checkEachChild(view, settled *history.Fact) *mismatch {
 			return d.wrongChild(view, change, now)
 		}
 	}
+	return d.checkLostChildren(views[first-1:], now)
+}
+
+// checkLostChildren returns a mismatch if all these views keep a child whose creation the servers have lost with their data.
+func (d *ledger) checkLostChildren(views []*history.Fact, t *tree) *mismatch {
+	view := views[len(views)-1]
+	for _, child := range childrenIn(view) {
+		isLost := d.existed[content{path: child, anyData: true}] && t.lastChange(func(f *history.Fact) bool { return f.Path == child }) == nil
+		if isLost && !slices.ContainsFunc(views, func(v *history.Fact) bool { return !shows(v, child) }) {
+			m := d.checkAlone(view, child, t)
+			m.text = fmt.Sprintf("%s still sees %s, which the servers have lost, although its view follows other children", who(d, view.Client), child)
+			return m
+		}
+	}
 	return nil
 }
 
@@ -101,23 +115,30 @@ func mayBeDelayed(views, changes []*history.Fact, overdue, settled *history.Fact
 	return false
 }
 
-// wrongChild describes a view that has missed a change. Its shape is that of a view which is wrong in nothing else.
+// wrongChild describes a view that has missed a change.
 func (d *ledger) wrongChild(view, missed *history.Fact, t *tree) *mismatch {
+	format := "%s still does not see %s, which was created at %s, although its view follows other children"
+	if missed.Guest.Missing {
+		format = "%s still sees %s, which was deleted at %s, although its view follows other children"
+	}
+	m := d.checkAlone(view, missed.Path, t)
+	m.text, m.evidence = fmt.Sprintf(format, who(d, view.Client), missed.Path, missed.At), []uint64{missed.Seq}
+	return m
+}
+
+// checkAlone returns the mismatch of a view that is wrong about one child, and in nothing else.
+func (d *ledger) checkAlone(view *history.Fact, child wire.Path, t *tree) *mismatch {
 	var names []string
 	for _, f := range t.nodes(view.Path) {
-		if concerns(f, view) && f.Path != missed.Path {
+		if concerns(f, view) && f.Path != child {
 			names = append(names, f.Path.Base())
 		}
 	}
-	format := "%s still does not see %s, which was created at %s, although its view follows other children"
-	if missed.Guest.Missing {
-		names = append(names, missed.Path.Base())
-		format = "%s still sees %s, which was deleted at %s, although its view follows other children"
+	if shows(view, child) {
+		names = append(names, child.Base())
 	}
 	slices.Sort(names)
 	alone := *view
 	alone.Guest = &history.Guest{Children: names}
-	m := checkChildren(d, &alone, t)
-	m.text, m.evidence = fmt.Sprintf(format, who(d, view.Client), missed.Path, missed.At), []uint64{missed.Seq}
-	return m
+	return checkChildren(d, &alone, t)
 }
