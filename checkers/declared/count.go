@@ -60,7 +60,8 @@ func Count(log *history.Log) recorded.Recipes {
 	return n
 }
 
-// hasRivals reports whether two clients have asked for one lock, or two threads of a client at the same time.
+// hasRivals reports whether two clients have asked for one lock, or two threads of a client at the same time. A client that was
+// restarted while it held a lock is not its own rival.
 func hasRivals(log *history.Log) bool {
 	latest := map[string]*history.Op{}
 	for i := range log.Ops {
@@ -70,7 +71,7 @@ func hasRivals(log *history.Log) bool {
 		}
 		if before := latest[op.Name]; before != nil {
 			stillHeld := before.Kind == history.Acquire && before.Status == history.OK && op.Kind == history.Acquire
-			if before.Client != op.Client || stillHeld || before.Return > op.Call {
+			if before.Client != op.Client || (stillHeld || before.Return > op.Call) && !restartsBetween(log, before, op) {
 				return true
 			}
 		}
@@ -80,6 +81,12 @@ func hasRivals(log *history.Log) bool {
 		return f.Kind == history.AcquireBegan && latest[string(f.Path)] != nil && latest[string(f.Path)].Client != f.Client
 	}
 	return slices.ContainsFunc(log.Facts, waitsElsewhere)
+}
+
+func restartsBetween(log *history.Log, before, after *history.Op) bool {
+	return slices.ContainsFunc(log.Facts, func(f history.Fact) bool {
+		return f.Kind == history.ClientStarted && f.Client == before.Client && before.Call < f.Seq && f.Seq < after.Call
+	})
 }
 
 func countFact(n *recorded.Recipes, kind history.FactKind) {

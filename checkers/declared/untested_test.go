@@ -46,3 +46,15 @@ func TestWhichAcquisitionsHadNoRival(t *testing.T) {
 		assert.Equal(t, c.want, declared.Count(&history.Log{Ops: c.ops}).Unrivaled, name)
 	}
 }
+
+func TestARestartedHolderIsNotItsOwnRival(t *testing.T) {
+	acquire := func(seq uint64) history.Op {
+		return history.Op{Kind: history.Acquire, Client: 1, Name: "/a", Status: history.OK, Call: seq, Return: seq + 1}
+	}
+	unrivaled := func(restarted int) int {
+		start := history.Fact{Kind: history.ClientStarted, Client: restarted, Seq: 5}
+		return declared.Count(&history.Log{Ops: []history.Op{acquire(1), acquire(10)}, Facts: []history.Fact{start}}).Unrivaled
+	}
+	assert.Equal(t, 2, unrivaled(1))
+	assert.Zero(t, unrivaled(2), "two threads of one life")
+}
