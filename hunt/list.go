@@ -100,8 +100,8 @@ func isSameBug(bug, f Found) bool {
 		return false
 	case a.Defect != "":
 		return true
-	case shows(f.Outcome, a) && (f.harm() == hangAtShutdown || isAboutHolders(b)) && mayExplain(bug, f) && hasFaults(bug.Plan):
-		return true
+	case shows(f.Outcome, a) && mayExplain(bug, f) && hasFaults(bug.Plan) && (f.harm() != stall || bug.harm() == crash):
+		return true // two stalls in one run can have two causes, so their lines decide
 	}
 	calls, hasSameRule := offendingCall(bug), a.Rule == b.Rule && a.Class == b.Class
 	if len(calls) == 0 { // as for a stock server

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -85,4 +86,17 @@ func TestFindingsWithoutLinesAreOneBugIfTheyNeedTheSameFaults(t *testing.T) {
 	unsynced := loss("a server lost power", fault.PowerLoss)
 	assert.True(t, isSameBug(unsynced, loss("a server stopped", fault.Kill, fault.PowerLoss)))
 	assert.False(t, isSameBug(unsynced, loss("a server stopped", fault.Kill)))
+}
+
+func TestAStallWhoseShrunkPlanCrashesIsThatCrash(t *testing.T) {
+	crash := outcome.Finding{Rule: string(history.Crashed), Class: outcome.Bug, Signature: "process-crash: KeyError"}
+	stalled := outcome.Finding{Rule: "U7-orphan-node", Class: outcome.Bug, Signature: "U7-orphan-node: a node stays"}
+	found := func(own outcome.Finding, others ...outcome.Finding) Found {
+		f := Found{Scenario: scenarios.Servers(), Plan: &scenarios.Plan{Faults: []fault.Clause{{Kind: fault.Expire}}}}
+		f.Outcome = &outcome.Outcome{Checks: []outcome.Check{{Findings: append(others, own)}}}
+		f.Finding, f.Original, f.Reproduced = own, f.Plan, 1
+		return f
+	}
+	assert.True(t, isSameBug(found(crash), found(stalled, crash)))
+	assert.False(t, isSameBug(found(crash), found(stalled)))
 }
