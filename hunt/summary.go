@@ -292,7 +292,10 @@ func (s *Summary) conclude() {
 		s.disclaimLosses()
 		s.disclaimUnproven()
 	}
-	s.gapsOfAll = slices.Concat(s.Hollow, s.gaps())
+	s.gapsOfAll = slices.Clone(s.Hollow)
+	if !s.judgesEachApart() { // else the gap of one scenario would be blamed on all
+		s.gapsOfAll = append(s.gapsOfAll, s.gaps()...)
+	}
 	s.Hollow = slices.Clone(s.gapsOfAll)
 	s.addGapsOfScenarios()
 	slices.Sort(s.Hollow)

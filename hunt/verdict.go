@@ -42,6 +42,10 @@ func (s *Summary) judgesApart(t *scenarioTally) bool {
 	return len(s.scenarios) > 1 && t.counts.Runs > 0 && (expects || !s.sharesRuns && len(t.counts.Endings) > 0)
 }
 
+func (s *Summary) judgesEachApart() bool {
+	return len(s.scenarios) > 1 && !slices.ContainsFunc(s.scenarios, func(t *scenarioTally) bool { return !s.judgesApart(t) })
+}
+
 // addGapsOfScenarios names what one scenario did not test, although another may have.
 func (s *Summary) addGapsOfScenarios() {
 	for _, t := range s.scenarios {

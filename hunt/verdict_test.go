@@ -77,6 +77,23 @@ func TestFilesHuntedTogetherHaveTheWorstOfTheirVerdicts(t *testing.T) {
 	})
 }
 
+func TestAFileThatTestsNothingTakesNoVerdictFromAnother(t *testing.T) {
+	file := func(name string, examined map[string]int) (f huntedFile) {
+		for seed := range uint64(huntedSeeds) {
+			f.runs = append(f.runs, hunt.Run{
+				Scenario: name, Seed: scenarios.Seed{Root: seed + 1}, Verdict: outcome.Pass, Examined: examined, Endings: outcome.Endings{{Role: "db"}},
+			})
+		}
+		f.name = name
+		return f
+	}
+	s := shardOf(1, 1, file("busy", map[string]int{"data": 1}), file("idle", map[string]int{"lock": 0})).Summary()
+	results := s.Results()
+	busy, idle, whole := results[0], results[1], results[2]
+	require.Equal(t, verdict.Pass, verdict.Decide(busy, whole).Status)
+	require.NotEqual(t, verdict.Pass, verdict.Decide(idle, whole).Status)
+}
+
 func TestShardsGiveTheVerdictAndTheWarningsOfTheWhole(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		a, b := drawHuntedFile(t, "a"), drawHuntedFile(t, "b")
