@@ -111,7 +111,7 @@ func (d *draft) setFaults(drawn patterns.Drawn) {
 }
 
 func (p *Plan) lengthenTo(duration clock.Span) {
-	p.Duration = max(p.Duration, min(duration, maxDuration))
+	p.Duration = max(p.Duration, min(duration, MaxDuration))
 }
 
 // Restrict makes the faults of a drawn plan obey the scenario: its list of kinds, Without, its spared roles, and the limit of restarts.

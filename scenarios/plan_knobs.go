@@ -139,8 +139,8 @@ func (k Knobs) validate() error {
 		if x.value != 0 && x.value < x.least {
 			return fmt.Errorf("knobs: %s is %v; it must be at least %v, or be left out", x.name, x.value, x.least)
 		}
-		if x.value > maxDuration {
-			return fmt.Errorf("knobs: %s is %v; it must be at most %v", x.name, x.value, maxDuration)
+		if x.value > MaxDuration {
+			return fmt.Errorf("knobs: %s is %v; it must be at most %v", x.name, x.value, MaxDuration)
 		}
 	}
 	if k.MaxSession != 0 && k.MinSession > k.MaxSession {

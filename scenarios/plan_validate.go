@@ -16,8 +16,9 @@ import (
 
 // The sizes of worlds that make sense, and that a machine can hold.
 const (
-	maxClients  = 64
-	maxDuration = clock.Span(3600e9)
+	maxClients = 64
+	// MaxDuration is the longest time for which a plan's clients may work.
+	MaxDuration = clock.Span(3600e9)
 )
 
 // Limits of a plan that keep a run finite. docs/reference/input-files.md lists all limits.
@@ -55,8 +56,8 @@ func (p *Plan) Validate() error {
 		return errors.New("modes.standalone needs servers to be 1, and modes.growing to be off")
 	case p.Clients < 0 || p.Clients > maxClients:
 		return fmt.Errorf("clients is %d; it must be 0 to %d", p.Clients, maxClients)
-	case p.Duration <= 0 || p.Duration > maxDuration:
-		return fmt.Errorf("duration is %v; it must be more than 0 and at most %v", p.Duration, maxDuration)
+	case p.Duration <= 0 || p.Duration > MaxDuration:
+		return fmt.Errorf("duration is %v; it must be more than 0 and at most %v", p.Duration, MaxDuration)
 	case p.Driven.Shape.Validate() != nil:
 		return fmt.Errorf("driven.shape.%w", p.Driven.Shape.Validate())
 	case p.Driven.ValueBase < 0 || p.Driven.ValueBase > math.MaxInt32/2:

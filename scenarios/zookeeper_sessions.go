@@ -33,8 +33,8 @@ func LimitSessions(s *Scenario, least, most time.Duration) error {
 	}
 	limits := sessionLimits{cmp.Or(clock.Span(least), s.sessions.least), cmp.Or(clock.Span(most), s.sessions.most)}
 	for _, limit := range []clock.Span{limits.least, limits.most} {
-		if limit != 0 && (limit < clock.Span(minSession) || limit > maxDuration) {
-			return fmt.Errorf("a limit of %v is not %v to %v", limit, minSession, maxDuration)
+		if limit != 0 && (limit < clock.Span(minSession) || limit > MaxDuration) {
+			return fmt.Errorf("a limit of %v is not %v to %v", limit, minSession, MaxDuration)
 		}
 	}
 	if limits.most != 0 && limits.least > limits.most {

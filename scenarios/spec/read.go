@@ -256,6 +256,8 @@ func (f *File) flaw(base *scenarios.Scenario) (path string, err error) {
 		return "clients", fmt.Errorf("%d is not 0 to 64", f.Clients)
 	case f.Duration == 0 || f.Session == 0:
 		return map[bool]string{true: "duration", false: "session_timeout"}[f.Duration == 0], errors.New("it must be more than 0")
+	case span(f.Duration) > time.Duration(scenarios.MaxDuration):
+		return "duration", fmt.Errorf("it is %v; it must be at most %v", f.Duration, scenarios.MaxDuration)
 	case span(f.Settle) < minSettle || span(f.Settle) > maxSettle:
 		return "settle", fmt.Errorf("it is %v; it must be %v to %v", f.Settle, minSettle, maxSettle)
 	case f.Faults.Max < 0 || f.Faults.Max > mostFaults:

@@ -129,6 +129,7 @@ func TestReadSaysWhatIsWrongAndWhere(t *testing.T) {
 		{`"servers": 5`, `"servers": 12`, `line 5, servers: 12 is not 1 to 9`, false},
 		{`"servers": 5`, `"settle": "0s"`, `line 5, settle: it is 0s; it must be 1s to 1h0m0s`, true},
 		{`"servers": 5`, `"settle": "87600h"`, `line 5, settle: it is 87600h0m0s; it must be 1s to 1h0m0s`, true},
+		{`"duration": "8s"`, `"duration": "2h"`, `line 6, duration: it is 2h0m0s; it must be at most 1h0m0s`, true},
 		{`"servers": 5`, `"servers": 5, "servers": 3`, `line 5, servers: duplicate key`, true},
 		{`"snapshot_every": 2`, `"container_check": "1ns"`, `container_check is 1ns; it must be at least 10ms`, true},
 		{`"scenario": 1`, `"scenario": 2`, `line 2, scenario: it is 2, and this zoobreak reads 1`, false},
