@@ -151,7 +151,7 @@ func huntedInShards(t *testing.T, dir, plan string) {
 		require.Equal(t, 1, r.code, r.err)
 		require.Contains(t, r.out, "ack-before-sync, planted in TestShop, violated ")
 	}
-	require.Regexp(t, `(?s)4 runs from 2 files.*ME-effect`, zoobreakIn(t, dir, "merge", one, two).out)
+	require.Regexp(t, `(?s)4 seeds \(\d+ runs\) from 2 files.*ME-effect`, zoobreakIn(t, dir, "merge", one, two).out)
 	write(t, filepath.Join(dir, "testdata", "prices"), "higher")
 	zoobreakIn(t, dir, "hunt", plan, "--seeds", "5..5", "--result", two, "--out", out)
 	require.Contains(t, zoobreakIn(t, dir, "merge", one, two).err, "the digest of the test's source differs")

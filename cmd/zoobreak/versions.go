@@ -83,7 +83,8 @@ func try(t *usertest.Test, r *hunt.Repro, dir, module, version string) tried {
 		return x
 	}
 	// Another version makes other calls, so a plan easily misses there what it hit. It is the copy that is refreshed.
-	told, err := keeper{dir: copied.Dir, path: copied.Path, files: []string{copied.Plan}, tags: t.Tags}.ask(true, io.Discard) // of one plan, all is in the error
+	k := keeper{dir: copied.Dir, path: copied.Path, files: []string{copied.Plan}, repros: []*hunt.Repro{r}, tags: t.Tags}
+	told, err := k.ask(true, io.Discard) // of one plan, all is in the error
 	if err != nil {
 		x.Says = err.Error()
 		return x
