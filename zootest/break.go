@@ -23,7 +23,8 @@ func (h *goTest) stopBefore(event string) {
 	}
 	plan := h.planToLookAt()
 	if h.settings.Processes {
-		h.t.Fatal("zootest: -zoobreak.break stops clients that are in this process; for clients that are processes, read the report's timeline instead")
+		h.t.Fatal("zootest: -zoobreak.break cannot stop this plan, because its clients are processes: " +
+			"read the report's timeline, or move the plan away and let zoobreak test find the bug again")
 	}
 	var stacks string
 	out, _ := scenarios.Run(h.scenario, plan, scenarios.Options{Until: n - 1, Trace: true, Judged: func(*outcome.Outcome) {
