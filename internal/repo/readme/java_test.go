@@ -31,7 +31,12 @@ func mavenProjectOf(t *testing.T, pom string) *tutorial {
 	if os.Getenv("MAVEN_TESTS") == "" {
 		t.Skip("it needs the installed Maven artifact: run make java")
 	}
-	x := openTutorial(t, javaTutorial, "mvn --version")
+	x := openTutorial(t, javaTutorial, "true")
+	for _, tool := range []string{"javac", "mvn"} { // those that have installed the library; Debian's are older than the pages need
+		path, err := exec.LookPath(tool)
+		require.NoError(t, err)
+		x.tools = append(x.tools, filepath.Dir(path))
+	}
 	x.env = []string{"HOME=" + os.Getenv("HOME"), "MAVEN_OPTS=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"}
 	x.expect("mkdir -p src/main/java src/test/java .mvn", 0, "")
 	x.write("pom.xml", withOtherVersions(pom))

@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -35,6 +36,7 @@ type tutorial struct {
 	dir              string
 	blocks, commands []string
 	env              []string // beside PATH
+	tools            []string // directories that precede the system's programs
 }
 
 // openTutorial skips the test unless the command that checks for the page's programs succeeds.
@@ -59,8 +61,8 @@ func (x *tutorial) write(name, content string) {
 
 func (x *tutorial) sh(line string) (out string, code int) {
 	c := exec.Command("sh", "-c", line)
-	programs := cmp.Or(os.Getenv(pathEnv), "/usr/bin:/bin")
-	c.Dir, c.Env = x.dir, append(slowtest.ShortEnv("PATH="+filepath.Dir(zoobreak)+":"+programs), x.env...)
+	path := slices.Concat([]string{filepath.Dir(zoobreak)}, x.tools, []string{cmp.Or(os.Getenv(pathEnv), "/usr/bin:/bin")})
+	c.Dir, c.Env = x.dir, append(slowtest.ShortEnv("PATH="+strings.Join(path, ":")), x.env...)
 	b, _ := c.CombinedOutput() // the code says how it ended
 	return string(b), c.ProcessState.ExitCode()
 }

@@ -17,7 +17,7 @@ import (
 // agentVariable names JaCoCo's agent, if neither Maven nor Gradle has it in its usual place.
 const agentVariable = "JACOCO_AGENT"
 
-var errNoJaCoCo = errors.New("JaCoCo is missing; run mvn dependency:get -Dartifact=org.jacoco:org.jacoco.agent:0.8.14:jar:runtime, or set " +
+var errNoJaCoCo = errors.New("JaCoCo is missing; run mvn dependency:get -Dartifact=org.jacoco:org.jacoco.agent:0.8.16:jar:runtime, or set " +
 	agentVariable + " to jacocoagent.jar")
 
 // jacoco is the jar of JaCoCo's agent.
