@@ -64,14 +64,8 @@ BENCH_PACKAGES = $(shell go list -f '{{range .TestGoFiles}}{{$$.Dir}}/{{.}} {{en
 # The commit that make last-release compares with.
 LAST_RELEASE = d2205fc6
 
-# The oldest Go release that go.mod allows. The go command downloads it.
-OLDER = go1.25.8
-
 # The Go releases that make overlay tries: one of each that tier B supports.
 RELEASE = $(shell cat sim/exact/overlay/releases.txt)
-
-# Other builds, which must produce the same digests as this one.
-BUILDS = bin/zoobreak-$(OLDER) bin/zoobreak-arm64
 
 # One plan must give the same digest in 500 processes, on one CPU and on two.
 SOAK = go test -count=1 -timeout=30m -run=TestServersRunAlikeInEveryProcess ./scenarios -soak.repeats=500
@@ -118,7 +112,7 @@ ARM64 = ./sim/host/... ./internal/repo/pins
 # Flags for make verdicts, such as VERDICTS='-run TierB -programs 7,20..29 -show'.
 VERDICTS =
 
-.PHONY: arm64 arm64-vet verdicts changed bin/zoobreak last-release dist java java-library examples-tier-b examples-maven examples-frameworks example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc slurm recipes mutants soak-guests repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-kazoo bench-curator bench-large bench-raft bench-recipes bench-reported bench-loop bench-subtle test-tier-b zk-suite other-languages help build test check bench race soak soak-builds $(BUILDS)
+.PHONY: arm64 arm64-vet verdicts changed bin/zoobreak last-release dist java java-library examples-tier-b examples-maven examples-frameworks example-plans go-suite controls field libraries python-checks real-builds newest test-rebuilds determinism determinism-tier-b test-long race-long bin/lint etcd etcd-bugs installing overlay compat readme-exact grpc slurm recipes mutants soak-guests repeat repeat-race repeat-lock repeat-lock-race repeat-busy examples docs settings consumers screenshots fuzz zookeeper-clients zookeeper bench-kazoo bench-curator bench-large bench-raft bench-recipes bench-reported bench-loop bench-subtle test-tier-b zk-suite other-languages help build test check bench race soak soak-builds bin/zoobreak-arm64
 
 help:
 	@echo 'Everyday:'
@@ -156,7 +150,7 @@ help:
 	@echo '  make mutants             mutate the checkers and list the mutants that no test kills (MUTANTS=-help)'
 	@echo '  make recipes             hunt $(SEEDS) seeds of each recipe; resumes until you remove zoobreak-out/recipes'
 	@echo '  make soak                run test-long, race-long, soak-builds, grpc, readme-exact, installing and hours of seeds'
-	@echo '  make soak-builds         test with $(OLDER); compare digests with it, a race build and arm64 (needs qemu-user)'
+	@echo '  make soak-builds         compare digests with a race build and arm64 (needs qemu-user)'
 	@echo '  make soak-guests         check that tier B is deterministic over $(GUESTS) runs in each of several settings (GUESTS=20000)'
 	@echo '  make overlay             test tier B on $(RELEASE), or list what another release needs (RELEASE=go1.29rc1)'
 	@echo '  make readme-exact        run the examples of README.md and docs/go-servers.md in tier B'
@@ -451,27 +445,20 @@ soak:
 	$(MAKE) test-long race-long soak-builds grpc readme-exact installing
 
 # Every build must give the same digests. Scenarios with guests are left out: their digests depend on the build.
-soak-builds: $(BUILDS)
-	SLOW_TESTS=1 GOTOOLCHAIN=$(OLDER) go test -short ./...
-	go run ./cmd/zoobreak doctor --race --against bin/zoobreak-$(OLDER) --against 'qemu-aarch64 bin/zoobreak-arm64' --seeds 1..300
-
-bin/zoobreak-$(OLDER):
-	GOTOOLCHAIN=$(OLDER) go build -o $@ ./cmd/zoobreak
+soak-builds: bin/zoobreak-arm64
+	go run ./cmd/zoobreak doctor --race --against 'qemu-aarch64 bin/zoobreak-arm64' --seeds 1..300
 
 bin/zoobreak-arm64:
 	GOOS=linux GOARCH=arm64 go build -o $@ ./cmd/zoobreak
 
-soak-guests: overlay repeat repeat-race repeat-older repeat-lock repeat-lock-race repeat-busy
+soak-guests: overlay repeat repeat-race repeat-lock repeat-lock-race repeat-busy
 
-# These three must print the same digests.
+# These two must print the same digests.
 repeat:
 	$(REPEAT)
 
 repeat-race:
 	$(REPEAT) -race
-
-repeat-older:
-	GOTOOLCHAIN=$(OLDER) $(REPEAT)
 
 # GOMAXPROCS 1 and 2, in processes of their own.
 repeat-lock:

@@ -1,5 +1,5 @@
 # Linux with Go, Java and Python, and zoobreak installed for each. Its context is the clone. It has never been built on a Mac.
-FROM golang:1.26-bookworm
+FROM golang:1.27-bookworm
 RUN apt-get update && apt-get install -y --no-install-recommends default-jdk-headless maven python3-venv && rm -r /var/lib/apt/lists
 RUN python3 -m venv /opt/venv
 ENV PATH=/opt/venv/bin:$PATH

@@ -154,9 +154,8 @@ func timeout() time.Duration {
 
 // out returns the directory for reports.
 func out(t *testing.T) string {
-	kept, can := any(t).(interface{ ArtifactDir() string }) // from Go 1.26 on
-	if f := flag.Lookup("test.artifacts"); *outFlag == "" && can && f != nil && f.Value.String() == "true" {
-		return kept.ArtifactDir()
+	if f := flag.Lookup("test.artifacts"); *outFlag == "" && f != nil && f.Value.String() == "true" {
+		return t.ArtifactDir()
 	}
 	return inPackage(cmp.Or(*outFlag, "zoobreak-out"))
 }

@@ -70,9 +70,6 @@ func TestArtifacts(t *testing.T) {
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	_, output := victim(t, dir, "^Broken$", "-test.artifacts", "-test.outputdir="+dir)
-	if strings.Contains(output, "flag provided but not defined") {
-		return // before Go 1.26 there are none
-	}
 	page := regexp.MustCompile(`Report:        (\S+)`).FindStringSubmatch(output)
 	require.NotNil(t, page, output)
 	require.True(t, strings.HasPrefix(page[1], filepath.Join(dir, "_artifacts")), page[1])

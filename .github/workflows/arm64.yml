@@ -17,7 +17,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - name: Allow the network namespaces in which real processes run
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: sudo apt-get update && sudo apt-get install -y busybox musl-tools python3-kazoo libzookeeper-java libcurator-recipes-java libslf4j-java

@@ -15,7 +15,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v5
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - run: make dist VERSION="$GITHUB_REF_NAME" PLATFORMS='linux/amd64 linux/arm64 darwin/amd64 darwin/arm64'
       - name: Try the package
         working-directory: ${{ runner.temp }}

@@ -72,7 +72,7 @@ func shopping(t *testing.T) (dir string) {
 	sums, err := os.ReadFile("../../go.sum")
 	require.NoError(t, err)
 	write(t, filepath.Join(dir, "go.sum"), string(sums))
-	write(t, filepath.Join(dir, "go.mod"), "module example.org/shopping\n\ngo 1.25.0\n\nrequire (\n\texample.org/shop v1.0.0\n\tgithub.com/zoobreak/zoobreak v0.0.0\n)\n\nreplace github.com/zoobreak/zoobreak => "+here+"\n")
+	write(t, filepath.Join(dir, "go.mod"), "module example.org/shopping\n\ngo 1.27.0\n\nrequire (\n\texample.org/shop v1.0.0\n\tgithub.com/zoobreak/zoobreak v0.0.0\n)\n\nreplace github.com/zoobreak/zoobreak => "+here+"\n")
 	write(t, filepath.Join(dir, "shop_test.go"), shopTest)
 	return dir
 }

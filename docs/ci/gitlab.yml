@@ -1,6 +1,6 @@
 # For GitLab: failures are shown in the merge request, from a JUnit file, and each has its plan in one line.
 coordination:
-  image: golang:1.26
+  image: golang:1.27
   variables:
     ZOOBREAK_TIER: B
     ZOOBREAK_OUT: $CI_PROJECT_DIR/zoobreak-out

@@ -1,6 +1,6 @@
 module github.com/zoobreak/zoobreak/examples/valkeyrie
 
-go 1.25.0
+go 1.27.0
 
 replace github.com/zoobreak/zoobreak => ../..
 
@@ -13,6 +13,6 @@ require (
 
 require (
 	github.com/go-zookeeper/zk v1.0.4 // indirect
-	go.yaml.in/yaml/v3 v3.0.5 // indirect
-	golang.org/x/text v0.28.0 // indirect
+	go.yaml.in/yaml/v3 v3.0.6 // indirect
+	golang.org/x/text v0.45.0 // indirect
 )

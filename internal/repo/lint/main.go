@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/tools/go/analysis"
 	"golang.org/x/tools/go/analysis/checker"
+	"golang.org/x/tools/go/analysis/suite/vet"
 	"golang.org/x/tools/go/packages"
 	"honnef.co/go/tools/simple"
 	"honnef.co/go/tools/staticcheck"
@@ -56,7 +57,7 @@ func lint(dir string, patterns ...string) (findings []string, err error) {
 }
 
 func analyzers() []*analysis.Analyzer {
-	all := append([]*analysis.Analyzer{unused.Analyzer.Analyzer}, vet...)
+	all := append([]*analysis.Analyzer{unused.Analyzer.Analyzer}, vet.Suite...)
 	for _, a := range slices.Concat(simple.Analyzers, staticcheck.Analyzers, stylecheck.Analyzers) {
 		if !a.Doc.NonDefault {
 			all = append(all, a.Analyzer)

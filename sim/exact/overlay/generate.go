@@ -10,7 +10,7 @@ import (
 
 // UnfitError says that the overlay does not fit a Go release.
 type UnfitError struct {
-	Release string // "go1.26.8"
+	Release string // "go1.27.5"
 	File    string // of the standard library
 	Why     error
 }

@@ -20,10 +20,10 @@ func originals(t *testing.T) string {
 }
 
 func TestAnUntestedReleaseMustCompile(t *testing.T) {
-	broken := Toolchain{Release: "go1.27rc1", Go: "go", Env: []string{"GOFLAGS=-overlay=" + filepath.Join(t.TempDir(), "missing.json")}}
+	broken := Toolchain{Release: "go1.27.0", Go: "go", Env: []string{"GOFLAGS=-overlay=" + filepath.Join(t.TempDir(), "missing.json")}}
 	require.NoError(t, broken.verify(), "a tested release is not compiled")
 	broken.Release = "go1.99.0"
-	require.ErrorContains(t, broken.verify(), "go1.99.0 is not supported: zoobreak test works with Go 1.25, 1.26, 1.27")
+	require.ErrorContains(t, broken.verify(), "go1.99.0 is not supported: zoobreak test works with Go 1.27")
 }
 
 func TestACandidateVouchesOnlyForItself(t *testing.T) {
@@ -57,7 +57,7 @@ func TestAnUnknownRuntimeIsRefused(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, file), source, 0o666))
 	}
 	_, err = patch("go1.99", dir)
-	require.Regexp(t, `^go1.99 is not supported: zoobreak test works with Go 1.25, .*; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=go1\.\d+\.\d+ \(runtime/sema.go: the hunk at scheduler.diff:\d+ matches more than once\)$`, err.Error())
+	require.Regexp(t, `^go1.99 is not supported: zoobreak test works with Go 1.27.*; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=go1\.\d+\.\d+ \(runtime/sema.go: the hunk at scheduler.diff:\d+ matches more than once\)$`, err.Error())
 	require.NoError(t, os.Remove(filepath.Join(dir, "runtime/time.go")))
 	_, err = patch("go1.99", dir)
 	require.ErrorContains(t, err, "(runtime/time.go: open ")

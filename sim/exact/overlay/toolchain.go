@@ -16,7 +16,7 @@ import (
 
 // Toolchain is a go command that builds with an exact runtime.
 type Toolchain struct {
-	Release string   // "go1.26.8"
+	Release string   // "go1.27.5"
 	Go      string   // the go command
 	Env     []string // what it needs in its environment: GOROOT, GOTOOLCHAIN, GOFLAGS, and to be first in PATH
 	// Progress, if set, receives a line for each package that Copy compiles.
