@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"runtime"
 	"slices"
+	"strings"
 	"testing"
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
@@ -66,10 +67,18 @@ func Programs(t testing.TB, names ...string) (l Layer) {
 		add("/bin/"+filepath.Base(name), file)
 		needed, _ := exec.Command("ldd", file).Output() // it fails for a static program
 		for _, file := range library.FindAllString(string(needed), -1) {
-			add(file, file)
+			add(placeOfLibrary(file), file)
 		}
 	}
 	return l
+}
+
+// placeOfLibrary moves a library that only this machine's ld.so.conf finds to where the loader of an image looks.
+func placeOfLibrary(file string) string {
+	if strings.HasPrefix(file, "/lib") || strings.HasPrefix(file, "/usr/lib") {
+		return file
+	}
+	return "/usr/lib/" + filepath.Base(file)
 }
 
 // Other is the architecture whose images this machine cannot run.

@@ -225,7 +225,7 @@ func TestARealLinkIntoTmpWorks(t *testing.T) {
 
 func TestTheChangedFilesOfAHost(t *testing.T) {
 	dir, w := realTree(t, "/var/tmp"), newWorld(t, 1)
-	g := w.start("sh", "-c", "cd "+dir+"; cat other; echo x >> file; rm link; mv sub/a a; echo y > /simdisk/d; echo z > /tmp/t")
+	g := w.start("sh", "-c", "cd "+dir+"; cat other; echo x >> file; rm link; mv sub/a a; echo y > /simdisk/d; echo z > /tmp/zoobreak-changed")
 	w.pass(time.Second)
 	var all []string
 	for _, c := range g.ChangedFiles() {
@@ -233,7 +233,7 @@ func TestTheChangedFilesOfAHost(t *testing.T) {
 		all = append(all, strings.ReplaceAll(fmt.Sprintf("%s %v %q %s", c.Path, c.Removed, content, c.From), dir, ""))
 	}
 	assert.Equal(t, []string{
-		`/simdisk/d false "y\n" `, `/tmp/t false "z\n" `, `/a false "sub/a\n" /sub/a`, `/file false "file\nx\n" `, `/link true "" `, `/sub/a true "" `,
+		`/simdisk/d false "y\n" `, `/tmp/zoobreak-changed false "z\n" `, `/a false "sub/a\n" /sub/a`, `/file false "file\nx\n" `, `/link true "" `, `/sub/a true "" `,
 	}, all)
 }
 

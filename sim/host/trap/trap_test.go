@@ -60,12 +60,12 @@ func TestTheSeedDecidesClocksAndRandomness(t *testing.T) {
 
 func TestTheSeedDecidesTheOrderOfThreads(t *testing.T) {
 	orders := map[string]bool{}
-	for seed := range uint64(6) {
+	for seed := range uint64(24) {
 		order := run(t, seed, self("threads")...)
 		require.Equal(t, order, run(t, seed, self("threads")...))
 		orders[order] = true
 	}
-	assert.Greater(t, len(orders), 2)
+	assert.Greater(t, len(orders), 3)
 }
 
 func TestProgramsTalkByName(t *testing.T) {
