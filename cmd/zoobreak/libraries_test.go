@@ -46,9 +46,18 @@ func enterLibrary(t *testing.T, needs []string, program ...string) *libraryTest 
 	return &libraryTest{t, t.TempDir(), program}
 }
 
+// pathWithJDK returns the variable PATH with the system's programs, after the JDK with which the tests compile.
+func pathWithJDK() string {
+	javac, err := exec.LookPath("javac")
+	if err != nil {
+		return "PATH=/usr/bin:/bin"
+	}
+	return "PATH=" + filepath.Dir(javac) + ":/usr/bin:/bin"
+}
+
 func (l *libraryTest) zoobreak(args ...string) result {
 	c := exec.Command(binary, slices.Concat(args, []string{"--"}, l.program)...)
-	c.Dir, c.Env = l.dir, slowtest.ShortEnv("PATH=/usr/bin:/bin", "XDG_CACHE_HOME="+filepath.Join(l.dir, "cache"))
+	c.Dir, c.Env = l.dir, slowtest.ShortEnv(pathWithJDK(), "XDG_CACHE_HOME="+filepath.Join(l.dir, "cache"))
 	return run(l.T, c)
 }
 

@@ -162,7 +162,7 @@ func inCluster(t *testing.T, folder string, needs ...string) func(env string, ar
 	}
 	return func(env string, args ...string) result {
 		c := exec.Command(binary, args...)
-		c.Dir, c.Env = example(t, "clusters/"+folder), slowtest.ShortEnv("PATH=/usr/bin:/bin", "XDG_CACHE_HOME="+l.dir, env)
+		c.Dir, c.Env = example(t, "clusters/"+folder), slowtest.ShortEnv(pathWithJDK(), "XDG_CACHE_HOME="+l.dir, env)
 		return run(t, c)
 	}
 }
