@@ -35,7 +35,7 @@ var Lights = []Light{
 // gonumPlot is that module, and those that it needs.
 var gonumPlot = []string{
 	"gonum.org/v1/plot", "codeberg.org/go-fonts/liberation", "codeberg.org/go-latex/latex", "codeberg.org/go-pdf/fpdf",
-	"git.sr.ht/~sbinet/gg", "github.com/ajstarks/svgo", "github.com/golang/freetype", "golang.org/x/image", xText,
+	"git.sr.ht/~sbinet/gg", "github.com/ajstarks/svgo", "github.com/golang/freetype", "golang.org/x/image", "golang.org/x/sys", xText,
 }
 
 // checkModules complains about third-party modules that a light package pulls in.
