@@ -31,7 +31,11 @@ func Run(t Test, source string, args ...string) string {
 	if _, noJDK := exec.LookPath("javac"); noJar != nil || noJDK != nil {
 		t.Skip("needs the Debian packages libzookeeper-java and default-jdk-headless")
 	}
-	java := []string{"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dfile.encoding=UTF-8", "-cp", strings.Join(path, ":"), source}
+	native, _ := filepath.Glob("/usr/lib/*/jni") // only Debian's own JDK looks there for the library of snappy-java
+	java := []string{
+		"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dfile.encoding=UTF-8", "-Djava.library.path=" + strings.Join(native, ":"),
+		"-cp", strings.Join(path, ":"), source,
+	}
 	cmd := exec.CommandContext(t.Context(), "java", append(java, args...)...)
 	cmd.Env = append(os.Environ(), "LC_ALL=C.UTF-8")
 	var stderr bytes.Buffer
