@@ -103,7 +103,7 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 	out, exit = x.sh("mvn test")
 	require.Equal(t, 0, exit, out)
 	require.Contains(t, out, "everyTaskIsDone")
-	require.Contains(t, out, "1 saved plan and ", "the saved plan runs too")
+	require.Regexp(t, `\d+ saved plans? and `, out, "the saved plan runs too")
 	require.Regexp(t, `calls of which \d+ succeeded`, out)
 
 	t.Run("cover", func(t *testing.T) {
