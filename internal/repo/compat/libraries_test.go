@@ -10,18 +10,18 @@ import (
 
 func TestPythonProjectOfTheReleasePasses(t *testing.T) {
 	need(t, "python3-pytest and python3-kazoo", `/usr/bin/python3 -c "import pytest, kazoo"`)
-	projectsPass(t, "python")
+	projectsPass(t, "python", "/usr/bin:"+os.Getenv("PATH")) // the system's Python has kazoo
 }
 
 func TestMavenProjectOfTheReleasePasses(t *testing.T) {
 	if os.Getenv("MAVEN_TESTS") == "" {
 		t.Skip("it needs the installed Maven artifact: run make java")
 	}
-	projectsPass(t, "java")
+	projectsPass(t, "java", os.Getenv("PATH"))
 }
 
 // projectsPass runs the scripts of each release's sample project. They expect the checkout at ../zoobreak, and the command on PATH.
-func projectsPass(t *testing.T, name string) {
+func projectsPass(t *testing.T, name, path string) {
 	t.Parallel()
 	for _, r := range releases {
 		if !r.libraries {
@@ -30,7 +30,7 @@ func projectsPass(t *testing.T, name string) {
 		dir := r.copyOfSample(t, name)
 		require.NoError(t, os.Symlink(currentTree, filepath.Join(dir, "..", "zoobreak")))
 		require.NoError(t, execute(dir, "bash", "prepare"))
-		command := offline("env", "PATH="+filepath.Dir(binary)+":/usr/bin:"+os.Getenv("PATH"), "bash", "run")
+		command := offline("env", "PATH="+filepath.Dir(binary)+":"+path, "bash", "run")
 		require.NoError(t, execute(dir, command[0], command[1:]...))
 	}
 }

@@ -40,7 +40,7 @@ func TestOrdinaryProjectsGetTheirVerdictsBeforeAndAfterAnEdit(t *testing.T) {
 			need(t, "sh "+p.Needs, "for c in sh "+p.Needs+"; do command -v $c || exit; done")
 			c := p.checkOut(t)
 			before := c.hunt(p.Before)
-			require.NoError(t, execute(c.top, "sh", "-ec", p.Edit))
+			require.NoError(t, execute(c.top, "sh", "-ec", "PATH=/usr/bin:$PATH; "+p.Edit))
 			after := c.hunt(p.After)
 			if p.After == fail {
 				require.Equal(t, digestIn(t, c.replay(after, fail)), digestIn(t, c.clone().replay(after, fail)))
