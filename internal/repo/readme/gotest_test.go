@@ -73,15 +73,15 @@ func TestGoTestOfALockInTierB(t *testing.T) {
 	exactly := func(args ...string) string {
 		out, err := run(args...)
 		require.Error(t, err, "the lock of the page held:\n%s", out)
-		failure(t, string(out))
 		return string(out)
 	}
 	found := exactly()
+	failure(t, found)
 	require.Contains(t, found, "deterministic, replayed 2 of 2")
 	plan, digest := regexp.MustCompile(`-zoobreak\.plan=testdata\S+`).FindString(found), regexp.MustCompile(`zoobreak\.digest \w+`).FindString(found)
 	require.NotEmpty(t, plan, found)
 	require.NotEmpty(t, digest, found)
-	require.Contains(t, exactly(plan), digest)
+	require.Contains(t, exactly(plan), digest, "the first plan is that of the worst bug, which need not be the one of the page")
 
 	fixTheLock(t, dir)
 	out, err := run()
