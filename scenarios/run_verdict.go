@@ -55,6 +55,7 @@ func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	run.Tests, run.StatesOutage = set.testClients(), s.Settings.LongestOutage > 0
 	run.Beyond, run.Lasting = p.Beyond, len(p.Lasting) > 0
 	run.UnaskedKills, run.QuietRestart = p.UnaskedKills, set.isQuietRestart()
+	run.Staggered = p.Habits != nil && p.Habits.Stagger > 0
 	run.BrokenChecker = s.brokenSource() != nil
 	run.ReusedVersion, run.NarrowWindow = set.byReusedVersion(log), set.byNarrowWindow()
 	for _, c := range set.own {

@@ -39,6 +39,8 @@ type Run struct {
 	UnaskedKills bool
 	// QuietRestart says that the only faults restart clients, and that the test has not asked for kills.
 	QuietRestart bool
+	// Staggered says that a control run has started the clients one after the other.
+	Staggered bool
 	// BrokenChecker says that a checker in another language has broken down.
 	BrokenChecker bool
 

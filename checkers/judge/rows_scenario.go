@@ -63,6 +63,14 @@ func (j *judge) beyond(e *entry) decision {
 	return harmless.onlyIf(j.run.isOfLiveness(e.Finding) || slices.ContainsFunc(j.entries, isOutage))
 }
 
+// staggeredStart covers a test that relies on its clients starting together, as they do in all other runs.
+func (j *judge) staggeredStart(e *entry) decision {
+	if !j.run.Staggered || e.optional {
+		return decision{}
+	}
+	return doubt(e, "starting the clients one after the other")
+}
+
 func (j *judge) optionalRule(e *entry) decision {
 	if e.optional && e.failure != nil && e.failure.after != "" {
 		return doubt(e, causes[e.failure.after])

@@ -66,6 +66,7 @@ var table = []row{
 	{"restart-policy", ownCheck, provokedBy(recorded.Restarting), "by a server whose supervisor took care of it"},
 	{"killed-waiter", progress, (*judge).killedWaiter, "after the process that waited for it was killed"},
 	{"quiet-end", checkOrProgress, (*judge).quietEnd, "after the other clients were stopped"},
+	{"staggered-start", checkOrProgress, (*judge).staggeredStart, "after the clients were started one after the other"},
 	{"lost-connection", ownCheck, (*judge).lostConnection, "with the connection that a lost reply had reset"},
 	{"library-catches", ownCheck, (*judge).libraryCatches, "in a callback that had lost its connection"},
 	{"cut-short", ownCheck, (*judge).cutShort, "in a run that ended early"},

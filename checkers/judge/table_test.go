@@ -71,6 +71,16 @@ func TestNoRowExcusesAProgrammingError(t *testing.T) {
 	}
 }
 
+func TestAStaggeredStartCoversOnlyWhatItCanExplain(t *testing.T) {
+	for message, want := range map[string]recorded.Ruling{"AssertionError: no peer": recorded.Doubted, "KeyError: 'a'": recorded.Stands} {
+		s := newStory()
+		failure := s.fails(1, history.ProcessFailure{Message: message})
+		require.Equal(t, want, s.ruling(t, Run{Staggered: true}, failure), message)
+		require.Equal(t, recorded.Stands, s.ruling(t, Run{}, failure), message)
+	}
+	require.Equal(t, recorded.Stands, newStory().ruling(t, Run{Staggered: true}, outcome.Finding{Rule: "always", Message: "a task is gone"}))
+}
+
 func TestAProgramMayEndAtSIGTERMButNotFail(t *testing.T) {
 	for _, c := range []struct {
 		exit, message string

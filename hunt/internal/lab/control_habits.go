@@ -42,11 +42,13 @@ func controlHabits(r *Runner, m made) (trial.Result, error) {
 	judge.ExcuseFiniteCalls(out, control.Observed.FiniteCalls)
 	if awaited != nil {
 		judge.KeepHabits(out, habits.Confirmed(awaited.For, control.Observed.Habits))
-		if err := controlRivals(r, m, *plan, awaited.For); err != nil {
+	}
+	m.noteFailure(plan, control.Outcome)
+	if awaited != nil {
+		if err := controlRivals(r, &m, *plan, awaited.For); err != nil {
 			return m.Result, err
 		}
 	}
-	m.noteFailure(plan, control.Outcome)
 	if !control.Observed.Complete {
 		out.Warn(history.Warning{
 			Kind: warnings.RunUndecided, Subject: habits.CheckerName,
@@ -57,20 +59,21 @@ func controlHabits(r *Runner, m made) (trial.Result, error) {
 	return m.Result, nil
 }
 
-// controlRivals repeats a control run with staggered starts. Those runs show only habits: a test may rely on its clients starting
-// together, so what else goes wrong in them is no evidence.
-func controlRivals(r *Runner, m made, plan scenarios.Plan, awaited []habits.Habit) error {
+// controlRivals repeats a control run with staggered starts. The judge knows that a test may rely on its clients starting together.
+func controlRivals(r *Runner, m *made, together scenarios.Plan, awaited []habits.Habit) error {
 	out := m.Result.Outcome
-	plan.Root = nil // a shared start-up has started the clients
-	for _, wait := range plan.Habits.Staggered(awaited, judge.StoppedHabits(out), plan.Clients-len(plan.Idle)) {
+	together.Root = nil // a shared start-up has started the clients
+	for _, wait := range together.Habits.Staggered(awaited, judge.StoppedHabits(out), together.Clients-len(together.Idle)) {
 		if len(judge.StoppedHabits(out)) == 0 {
 			break
 		}
+		plan := together
 		plan.Habits = &wait
 		control, err := r.Run(m.Of.Trial(trial.Habits, &plan, trial.Observation|trial.Sample))
 		if err != nil {
 			return err
 		}
+		m.noteFailure(&plan, control.Outcome)
 		if control.Observed.Complete {
 			judge.KeepHabits(out, habits.Confirmed(awaited, control.Observed.Habits))
 		}
