@@ -185,15 +185,11 @@ func (e *Ensemble) processes() (all []*server.Server) {
 	return all
 }
 
-// report says which faults the test has asked for in vain.
+// report fails a test that has asked for a fault in vain: it has not tested what it was written for.
 func (e *Ensemble) report() {
 	e.t.Helper()
 	for _, f := range e.menu.Unfired() {
-		if e.cfg.failUnfired {
-			e.t.Errorf("zooserver: %v", f)
-		} else {
-			e.t.Logf("zooserver: %v", f)
-		}
+		e.t.Errorf("zooserver: %v; correct it, or call Withdraw if it need not fire", f)
 	}
 }
 

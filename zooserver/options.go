@@ -13,10 +13,9 @@ import (
 type Option func(*settings)
 
 type settings struct {
-	servers     int
-	inMemory    bool
-	failUnfired bool
-	configure   []func(*server.Config)
+	servers   int
+	inMemory  bool
+	configure []func(*server.Config)
 }
 
 // Servers makes an ensemble of n servers; without it there is one, which stands alone.
@@ -60,9 +59,8 @@ func Import(dataDir, dataLogDir string) Option {
 // Log takes what the servers have to say. Without it nobody does.
 func Log(l *slog.Logger) Option { return Configure(func(c *server.Config) { c.Log = l }) }
 
-// FailUnfired makes a test fail that has asked for a fault which never took place: it has not
-// tested what it was written for. Without it the test's log says so.
-func FailUnfired() Option { return func(s *settings) { s.failUnfired = true } }
+// FailUnfired states the default: a test fails if it has asked for a fault that never fired, and has not withdrawn it.
+func FailUnfired() Option { return func(*settings) {} }
 
 // Configure changes the configuration of each server before it starts, for what has no option
 // of its own.

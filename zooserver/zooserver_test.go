@@ -108,7 +108,7 @@ func everywhere(t *testing.T, story func(t *testing.T, z *zooserver.Ensemble)) {
 		}
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			story(t, zooserver.Start(t, append(options, zooserver.FailUnfired(), patient)...))
+			story(t, zooserver.Start(t, append(options, patient)...))
 		})
 	}
 }
@@ -209,7 +209,7 @@ func TestLoseReply(t *testing.T) {
 func TestLoseReplyOfOtherOperations(t *testing.T) {
 	slowtest.Mark(t)
 	t.Parallel()
-	z := zooserver.Start(t, zooserver.InMemory(), zooserver.FailUnfired())
+	z := zooserver.Start(t, zooserver.InMemory())
 	c := connect(t, z)
 	lost := z.LoseReply("multi", "/b", 1)
 	acl := zk.WorldACL(zk.PermAll)
@@ -502,8 +502,8 @@ func TestWhatCannotBeOnAnotherGoroutine(t *testing.T) {
 // told is a test that is only asked what it was told.
 type told struct {
 	testing.TB
-	logged, failed, ended []string
-	cleanup               []func()
+	failed, ended []string
+	cleanup       []func()
 }
 
 // Fatalf ends the test: a panic is what can be looked at.
@@ -514,34 +514,21 @@ func (o *told) Fatalf(f string, a ...any) {
 
 func (o *told) Helper()                   {}
 func (o *told) Cleanup(f func())          { o.cleanup = append(o.cleanup, f) }
-func (o *told) Logf(f string, a ...any)   { o.logged = append(o.logged, fmt.Sprintf(f, a...)) }
 func (o *told) Errorf(f string, a ...any) { o.failed = append(o.failed, fmt.Sprintf(f, a...)) }
 
-// A fault that never took place is told to the test, or fails it; one that did, or that was
-// withdrawn, does not.
+// A fault that never fired fails the test. One that did, or that was withdrawn, does not.
 func TestFaultsInVainAreReported(t *testing.T) {
 	slowtest.Mark(t)
 	t.Parallel()
-	for _, fails := range []bool{false, true} {
-		o := &told{TB: t}
-		options := []zooserver.Option{zooserver.InMemory()}
-		if fails {
-			options = append(options, zooserver.FailUnfired())
-		}
-		z := zooserver.Start(o, options...)
-		z.LoseReply("create", "/never", 1)
-		z.LoseReply("create", "/withdrawn", 1).Withdraw()
-		z.LoseReply("createSession", "", 1)
-		connect(t, z)
-		for _, f := range o.cleanup {
-			f()
-		}
-		said := []string{"zooserver: lose-reply create /never: never fired (0 matched)"}
-		if fails {
-			require.Equal(t, said, o.failed)
-		} else {
-			require.Equal(t, said, o.logged)
-			require.Empty(t, o.failed)
-		}
+	o := &told{TB: t}
+	z := zooserver.Start(o, zooserver.InMemory())
+	z.LoseReply("create", "/never", 1)
+	z.LoseReply("create", "/withdrawn", 1).Withdraw()
+	z.LoseReply("createSession", "", 1)
+	connect(t, z)
+	for _, f := range o.cleanup {
+		f()
 	}
+	require.Len(t, o.failed, 1)
+	require.Contains(t, o.failed[0], "zooserver: lose-reply create /never: never fired (0 matched)")
 }
