@@ -34,3 +34,11 @@ func TestASweepCrashesInTheTimeOfItsPlan(t *testing.T) {
 	points := timedPoints([]Point{{1, 19 * second}, {2, 23 * second}, {3, 31 * second}}, 20*second, 10*second)
 	require.Equal(t, []sweepPoint{{fault.Clause{Who: fault.Server(2), At: 3 * second}, images}}, points)
 }
+
+func TestASweepKeepsAScenariosBanOnZeroTails(t *testing.T) {
+	s := scenarios.Servers()
+	p := s.Draw(1)
+	p.Knobs.NoZeroTails = true
+	w := newSweep(Try{Scenario: s, Plan: p}, Seen{Points: []Point{{Server: 2, At: second}}}, nil)
+	require.True(t, w.crash(s, rng.New(1)).Knobs.NoZeroTails)
+}
