@@ -4,6 +4,7 @@ package guest
 
 import (
 	"path"
+	"regexp"
 	"runtime"
 	"strings"
 
@@ -65,12 +66,14 @@ func currentSyncSite() syncSite {
 	return site
 }
 
+// closureNumbers matches what an edit can change in the name of a closure: "f.func1.2", or "f.1" where f is inlined into a closure.
+var closureNumbers = regexp.MustCompile(`\.func.*|(\.\d+)+$`)
+
 func newSyncSite(f runtime.Frame) syncSite {
 	if !ofProgram(f) {
 		return syncSite{}
 	}
-	// The numbers of closures change with an edit.
-	function, _, _ := strings.Cut(path.Base(f.Function), ".func")
+	function := closureNumbers.ReplaceAllString(path.Base(f.Function), "")
 	point := delays.Point{Name: delays.Name(function, stored.Synchronizes, ""), Weight: delays.OfUser, Own: true}
 	if strings.Contains(f.File, "@v") || strings.Contains(f.File, "/vendor/") { // another module
 		point.Weight, point.Own = delays.OfClient, false
