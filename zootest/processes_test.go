@@ -295,7 +295,7 @@ func TestATestWithoutAVerdictInOneProcessRunsAsProcesses(t *testing.T) {
 
 func TestAFindingOfClientsThatNeverConnectedIsNotKept(t *testing.T) {
 	slowtest.Mark(t)
-	if !netns.Enter(t) { // in one process, the library dials the real network
+	if !netns.Enter(t) {
 		return
 	}
 	dir := t.TempDir()

@@ -25,6 +25,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
+	"github.com/zoobreak/zoobreak/zootest/internal/offline"
 	"github.com/zoobreak/zoobreak/zootest/internal/testcache"
 )
 
@@ -254,6 +255,9 @@ func serve(t *testing.T, b blueprint, s *scenarios.Scenario) {
 	signal.Ignore(os.Interrupt) // who has started it winds down, and ends it then
 	if err := enterHuntDir(); err != nil {
 		t.Fatal("zootest: ", err)
+	}
+	if !guest.Exact && s.HasInProcessGuests() {
+		offline.Enter()
 	}
 	if t.Failed() { // the pool reports the output of a worker that ends so
 		t.FailNow()

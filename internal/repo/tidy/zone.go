@@ -52,6 +52,7 @@ var Outside = []struct{ Path, Reason string }{
 	{"sim/host/cover", "writes real files, and starts the tools that merge them"},
 	{"sim/host/guestfs", "is called by the goroutines of guests, and maps memory by system calls"},
 	{"sim/host/readset", "sums real files"},
+	{"zootest/internal/offline", "filters the system calls of this process"},
 	{"zootest/internal/testcache", "reads the logs of workers"},
 	{"sim/host/gotest", "shares a testing.T with guests, and starts their cleanups"},
 	{"checkers/properties/external", "talks to a real process, and limits its time"},
