@@ -214,6 +214,7 @@ func (h *goTest) carryOut(b blueprint) {
 	h.chooseWay(ctx, b, workers)
 	h.warnOfSettings(b)
 	h.warnIfUnreadable()
+	h.warnOfLateAssertions()
 	h.run(ctx)
 	if report && !h.isRefused {
 		h.reportRun()
