@@ -128,7 +128,7 @@ func HuntCluster(t *testing.T, c Cluster, options ...Option) {
 	}
 	s := c.Scenario()
 	if slices.ContainsFunc(roles, func(r Role) bool { return r.Disk && !controlled(r) }) {
-		skipInTierA(t, s, "a role has a Disk, which plain go test does not simulate")
+		blueprint{scenario: s, options: options}.refuse(t, onlyInTierB("Disk", "a role has a Disk, which plain go test does not simulate"))
 	}
 	if err := s.Admit(s.Draw(1)); err != nil {
 		t.Fatal("zootest: ", err)

@@ -9,12 +9,14 @@ import (
 	"sync"
 
 	"github.com/zoobreak/zoobreak/checkers/declared"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/neighbors"
 	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/reports"
 )
 
 // runGiven runs the plan that is asked for. One that go test ./... gives to all packages is for one test only.
@@ -65,7 +67,10 @@ func (h *goTest) warnOfDrift(drifted, of int) {
 	}
 }
 
-const onlyInTierB = "pauses or kills a client, or sets its clock, which needs zoobreak test"
+// planNotRun is the warning about a plan that no form of the test can run in this tier.
+func planNotRun(plan string) history.Warning {
+	return onlyInTierB("saved plans", plan+" was not run: it pauses or kills a program, or sets its clock, which plain go test cannot do here")
+}
 
 // runnable returns the saved plans of the test that this tier can run, and says which it cannot.
 // With -zoobreak.seed there are none: a saved plan that fails would keep that seed from running.
@@ -82,8 +87,7 @@ func (h *goTest) runnable() (files []string) {
 			continue
 		}
 		if err == nil && r.NeedsTierB() && !h.formOf(r).Exact() {
-			h.t.Logf("%s: not run: it %s", file, onlyInTierB)
-			h.annotate("warning", "zootest: a saved plan was not run", file+" needs zoobreak test instead of go test")
+			h.warn(reports.Warning{Warning: planNotRun("the saved plan " + printable.Line(file))})
 			continue
 		}
 		files = append(files, file)

@@ -12,9 +12,9 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/fault"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 var small = World{Servers: 1, Clients: 1, Duration: 3 * time.Second}
@@ -76,12 +76,13 @@ func TestHowTestsEnd(t *testing.T) {
 }
 
 // A plan that zoobreak test has saved is no reason for go test to fail for ever.
-func TestAPlanOfTierBIsLeftToTierB(t *testing.T) {
+func TestAPlanOfTierBPassesInEitherTier(t *testing.T) {
+	realproc.Need(t)
 	dir, p := t.TempDir(), scenario("Fine", small.orDefault(), nil).Draw(1)
 	p.Faults = []fault.Clause{{Kind: fault.Pause, Who: fault.Client(1), At: 1e9, For: 1e9}}
 	require.NoError(t, os.MkdirAll(filepath.Join(dir, kept), 0o777))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, kept, "Fine-1.json"), (&hunt.Repro{Version: 1, Tier: "B", Plan: p}).JSON(), 0o666))
 	passed, output := victim(t, dir, "^Fine$")
 	require.True(t, passed, output)
-	require.Contains(t, output, map[bool]string{false: "Fine-1.json: not run", true: "Fine-1.json: this plan does not fail"}[guest.Exact])
+	require.Contains(t, output, "Fine-1.json: this plan does not fail")
 }

@@ -41,6 +41,8 @@ type way struct {
 	noProcesses error               // set if only that keeps the test from having a second form
 	cause       *obstacle           // set if the seeds run only as processes, because of it
 	second      *hunt.SecondForm    // set if they run in one process, and may run as processes too
+	// replacesTierB says that processes run the saved plans which need tier B, because this is tier A and they work.
+	replacesTierB bool
 }
 
 // secondForm returns the scenario of a World with the setting processes.
@@ -93,8 +95,10 @@ func (h *goTest) chooseBy(runs *firstRuns, b blueprint) {
 	h.t.Helper()
 	if cause := runs.obstacleToOneProcess(); cause != nil {
 		h.useProcesses(cause)
+		h.replacesTierB = !guest.Exact
 		return
 	}
+	h.replacesTierB = !guest.Exact && slices.ContainsFunc(savedPlans(h.t.Name()), needsTierB) && runs.obstacleToProcesses(true) == ""
 	if h.hasPlan() || h.settings.Seeds == settings.NoSeeds {
 		return
 	}
@@ -176,6 +180,11 @@ func (h *goTest) givenRepro() *hunt.Repro {
 	return r
 }
 
+func needsTierB(file string) bool {
+	r, err := hunt.LoadRepro(file)
+	return err == nil && r.NeedsTierB()
+}
+
 func knowsForm(r *hunt.Repro) bool {
 	_, isKnown := r.Processes()
 	return isKnown
@@ -184,6 +193,8 @@ func knowsForm(r *hunt.Repro) bool {
 // formOf returns the form in which a plan was saved, if the test has that. In one process, a library that dials by itself fails any plan.
 func (h *goTest) formOf(r *hunt.Repro) *scenarios.Scenario {
 	switch wereProcesses, isKnown := r.Processes(); {
+	case h.replacesTierB && r.NeedsTierB():
+		return h.apart
 	case h.apart == nil || !isKnown || h.cause == ownDialer:
 		return h.scenario
 	case wereProcesses:

@@ -3,13 +3,11 @@ package zootest
 import (
 	"errors"
 	"fmt"
-	"os"
 	"testing"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/node/zkdata"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/apachezk"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -21,7 +19,7 @@ func (w World) setUpZooKeeper(t *testing.T, s *scenarios.Scenario, asProcesses b
 		return fmt.Errorf("World.MinSession and MaxSession: %w", errors.Unwrap(err))
 	}
 	if w.Apache {
-		return w.setUpApache(t, s)
+		return w.setUpApache(s)
 	}
 	version, err := wire.ParseVersion(w.ZooKeeper)
 	if err != nil {
@@ -49,14 +47,9 @@ func (w World) setUpZooKeeper(t *testing.T, s *scenarios.Scenario, asProcesses b
 	return nil
 }
 
-func (w World) setUpApache(t *testing.T, s *scenarios.Scenario) error {
-	t.Helper()
+func (w World) setUpApache(s *scenarios.Scenario) error {
 	if w.ZooKeeper != "" || w.Import != "" || w.ImportLog != "" || w.Moves || w.DataLoss {
 		return errors.New("World.Apache excludes ZooKeeper, Import, Moves and DataLoss, which need the built-in servers")
-	}
-	// An installation that was named and is not there is a mistake, and fails below.
-	if _, err := apachezk.ClassPath(); err != nil && os.Getenv(apachezk.HomeEnv) == "" {
-		t.Skip("zootest: World.Apache: " + err.Error())
 	}
 	if err := s.OnApache(); err != nil {
 		return fmt.Errorf("World.Apache: %w", err)

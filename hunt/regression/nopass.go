@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -61,6 +62,14 @@ func (t *Test) NoVerdict() string {
 		return ""
 	}
 	return t.describeBlind(t.blind[0])
+}
+
+// Refusal words why a test of which nothing can run has no verdict, whatever it expects. It returns "" if the test accepts the cause.
+func (t *Test) Refusal(cause history.Warning) string {
+	if len(t.Shown(reports.Warning{Warning: cause})) == 0 {
+		return ""
+	}
+	return t.describeBlind(cause)
 }
 
 // describeBlind gives the cause, and two lines on what to change.
