@@ -95,7 +95,7 @@ func (h *host) image() *image.Image {
 	if h.rules.SpecialEtcFiles { // they were special files
 		m.MountPoints = []string{"/etc/hostname", "/etc/hosts", "/etc/machine-id", "/etc/nsswitch.conf", "/etc/resolv.conf"}
 	} else {
-		m.Generated = h.generatedFile
+		m.Generate("/etc", h.generatedFile)
 	}
 	files := slices.Concat(h.guest.config.Program.Files, p.Inputs)
 	if h.boot != nil {

@@ -61,6 +61,14 @@ func (m *Image) AddFile(name, content string) {
 // AddDirectory adds a directory and those above it, where they are missing.
 func (m *Image) AddDirectory(name string) { m.addName(m.resolve(name) + "/") }
 
+// Generate sets Generated, for files in one directory. That exists from then on, also on a real machine that lacks it.
+func (m *Image) Generate(dir string, file func(path string) (content []byte, ok bool)) {
+	if _, exists := m.Lookup(dir); !exists {
+		m.AddDirectory(dir)
+	}
+	m.Generated = file
+}
+
 // addName notes a path in its directory. With a slash at its end, it only makes that directory known.
 func (m *Image) addName(name string) {
 	if m.dirs == nil {
