@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -69,6 +70,15 @@ func (j *judge) staggeredStart(e *entry) decision {
 		return decision{}
 	}
 	return doubt(e, "starting the clients one after the other")
+}
+
+// skipped covers the work that a program leaves undone when it calls t.Skip. Such a test is skipped, and does not pass.
+func (j *judge) skipped(e *entry) decision {
+	isSkip := func(w history.Warning) bool { return w.Kind == warnings.ProgramSkipped }
+	if !slices.ContainsFunc(j.End.Warnings, isSkip) {
+		return decision{}
+	}
+	return doubt(e, "a program skipping the test")
 }
 
 func (j *judge) optionalRule(e *entry) decision {

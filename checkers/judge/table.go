@@ -67,6 +67,7 @@ var table = []row{
 	{"killed-waiter", progress, (*judge).killedWaiter, "after the process that waited for it was killed"},
 	{"quiet-end", checkOrProgress, (*judge).quietEnd, "after the other clients were stopped"},
 	{"staggered-start", checkOrProgress, (*judge).staggeredStart, "after the clients were started one after the other"},
+	{"skipped", progress, (*judge).skipped, "in a run in which a program has skipped the test"},
 	{"lost-connection", ownCheck, (*judge).lostConnection, "with the connection that a lost reply had reset"},
 	{"library-catches", ownCheck, (*judge).libraryCatches, "in a callback that had lost its connection"},
 	{"cut-short", ownCheck, (*judge).cutShort, "in a run that ended early"},

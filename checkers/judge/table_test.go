@@ -81,6 +81,15 @@ func TestAStaggeredStartCoversOnlyWhatItCanExplain(t *testing.T) {
 	require.Equal(t, recorded.Stands, newStory().ruling(t, Run{Staggered: true}, outcome.Finding{Rule: "always", Message: "a task is gone"}))
 }
 
+func TestASkipCoversOnlyWorkThatStops(t *testing.T) {
+	s := newStory()
+	s.log.End.Warnings = []history.Warning{{Kind: warnings.ProgramSkipped}}
+	stopped := outcome.Finding{Rule: habits.Rule, Message: `the habit "alive" stopped`}
+	require.Equal(t, recorded.Doubted, s.ruling(t, Run{}, stopped))
+	require.Equal(t, outcome.Fail, newStory().decide(Run{}, stopped).Verdict)
+	require.Equal(t, recorded.Stands, s.ruling(t, Run{}, s.fails(1, history.ProcessFailure{Message: "AssertionError: no peer"})))
+}
+
 func TestAProgramMayEndAtSIGTERMButNotFail(t *testing.T) {
 	for _, c := range []struct {
 		exit, message string
