@@ -107,9 +107,10 @@ func (h hunt) brokenLaw() law {
 const nothingToCheck = `1 run proves nothing`
 
 // mayHaveMissed reports whether a hunt of one seed has rightly no verdict. A puppet that ends early may do so before the faults
-// are over, and only then is its condition judged.
+// are over, and only then is its condition judged. If one has given up meanwhile, the hunt names that end instead.
 func (h hunt) mayHaveMissed() bool {
-	return h.says(nothingToCheck) || h.Ending == Early && h.Condition && h.says(`did not run on after the faults`)
+	endedUnjudged := h.says(`did not run on after the faults`) || h.truth.has(GaveUp) && h.says(`tested nothing; .* ended while it was false`)
+	return h.says(nothingToCheck) || h.Ending == Early && h.Condition && endedUnjudged
 }
 
 // doubts are the kinds of notes about a failure that may only follow from a long outage, or from the end of a run.
@@ -196,4 +197,14 @@ func TestEachLawTellsWrongVerdictsFromRightOnes(t *testing.T) {
 		}
 		assert.Equal(t, c.broken, h.brokenLaw(), name)
 	}
+}
+
+func TestAnUnjudgedConditionNeedsAPuppetThatHasEnded(t *testing.T) {
+	h := hunt{code: 2, output: `no verdict: eventually "done": tested nothing; 1 program ended while it was false`}
+	h.Ending, h.Condition = Early, true
+	assert.Equal(t, goodTestsCount, h.brokenLaw(), "no puppet has given up")
+	h.truth = truth{GaveUp}
+	assert.Empty(t, h.brokenLaw())
+	h.Ending = Closes
+	assert.Equal(t, goodTestsCount, h.brokenLaw(), "the others run on")
 }
