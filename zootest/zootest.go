@@ -69,7 +69,7 @@ type World struct {
 	// ImportLog is that ZooKeeper's dataLogDir, if it has one. "none" accepts a snapshot whose log is missing.
 	Import, ImportLog string
 	// Apache runs unmodified servers of Apache ZooKeeper in place of the built-in ones, to confirm a finding. A run then takes
-	// seconds. The test is skipped on a machine that lacks Java or ZooKeeper. See docs/apache.md.
+	// seconds. The test fails on a machine that lacks Java or ZooKeeper. See docs/apache.md.
 	Apache bool
 }
 
