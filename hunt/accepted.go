@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path/filepath"
 	"slices"
 	"time"
@@ -20,6 +21,24 @@ type Acceptance struct {
 	Rule   string `json:"rule"` // or a narrower pattern, such as a signature or "ME-belief [limitation]"
 	Reason string `json:"reason"`
 	Until  string `json:"until,omitempty"` // the last day on which it counts, 2027-01-31; empty is for good
+}
+
+// Scopes has the scenarios to which an accepted pattern is limited, by pattern. A pattern that it lacks applies to all.
+type Scopes map[string][]string
+
+// Filter returns the patterns that apply to a scenario.
+func (s Scopes) Filter(patterns []string, scenario string) []string {
+	if len(s) == 0 {
+		return patterns
+	}
+	return slices.DeleteFunc(slices.Clone(patterns), func(p string) bool { return s[p] != nil && !slices.Contains(s[p], scenario) })
+}
+
+func (c *Config) acceptedIn(scenario string) []string { return c.Scopes.Filter(c.Accept, scenario) }
+
+// acceptedIn returns the patterns in order. For "" they are those that apply to all scenarios.
+func (s *Summary) acceptedIn(scenario string) []string {
+	return s.scopes.Filter(slices.Sorted(maps.Keys(s.Accepted)), scenario)
 }
 
 // Acceptances is the file that has them for everything that is hunted in a directory.

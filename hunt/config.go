@@ -36,6 +36,7 @@ type Config struct {
 	Bugs      []string        // switched on in the servers
 	Schedule  guest.Schedule  // of guests' goroutines; the zero value is another one in each run
 	Accept    []string        // rules, or signatures, whose findings are counted and not reported
+	Scopes    Scopes          // of Accept
 	Wanted    string          // a signature, or a rule: other findings are counted and not reported; empty wants all
 	Canary    int             // in how many runs of its own a planted bug must be noticed; 0: none is planted
 	KeepGoing bool            // go through all seeds, whatever they find

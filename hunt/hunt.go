@@ -71,7 +71,7 @@ func newHunt(c Config, runner *lab.Runner) *hunt {
 	for _, s := range c.Scenarios {
 		h.profiles = append(h.profiles, trial.ProfileOf(s))
 	}
-	h.summary.strict = c.strictOnes()
+	h.summary.strict, h.summary.scopes = c.strictOnes(), c.Scopes
 	h.summary.expect(c.names(), c.Expected, c.Strategy != "")
 	return h
 }

@@ -65,6 +65,7 @@ func fits(a, b Program) error {
 		{"the list of scenarios", a.Scenarios, b.Scenarios},
 		{"the list of enabled bugs", a.Bugs, b.Bugs},
 		{"the list of accepted rules", a.Accept, b.Accept},
+		{"the list of rules that each file accepts", a.Scopes, b.Scopes},
 		{"the expected finding", a.Expects, b.Expects},
 		{"the expected finding of each scenario", a.ExpectedBy, b.ExpectedBy},
 		{"the strategy", a.Strategy, b.Strategy},

@@ -54,6 +54,7 @@ type Program struct {
 	Schedule  guest.Schedule `json:"schedule,omitzero"`
 
 	ExpectedBy map[string][]string `json:"expected_by,omitempty"` // Expects, by scenario
+	Scopes     Scopes              `json:"scopes,omitempty"`      // of Accept
 	Strict     []string            `json:"strict,omitempty"`      // the scenarios with that setting
 	Strict2    []string            `json:"strict_2,omitempty"`    // only in stored results; they are in Strict too
 }
@@ -203,7 +204,7 @@ func Begin(c Config, version, revision string) *Result {
 		r.Program.Scenarios = append(r.Program.Scenarios, s.Name)
 		r.Program.Expects = append(r.Program.Expects, c.Expected[s.Name]...)
 	}
-	r.Program.Strict = c.strictOnes()
+	r.Program.Strict, r.Program.Scopes = c.strictOnes(), c.Scopes
 	r.Program.Plans, r.Program.Schedule = Fingerprint(c.Scenarios...), c.Schedule
 	if c.Strategy != "" {
 		r.Program.Start = fmt.Sprintf("seed %d, split by %d", c.From, max(c.Shard.Of, 1))
@@ -332,7 +333,7 @@ func recordOfSeed(j job, r seedResult) Run {
 // the runs, not that of shrinking and repeating.
 func (r *Result) Summary() Summary {
 	s := newSummary(r.Program.Accept)
-	s.strict = r.Program.Strict
+	s.strict, s.scopes = r.Program.Strict, r.Program.Scopes
 	s.expect(r.Program.Scenarios, r.expectedBy(), r.Program.Strategy != "")
 	for _, x := range r.Runs {
 		s.add(x, r.Program.Accept)
@@ -410,7 +411,7 @@ func (r *Result) Table() (all []Told) {
 	for _, x := range r.Runs {
 		for _, f := range x.Seen {
 			_, known := place[f.Signature]
-			if !known && !f.acceptedBy(r.Program.Accept) {
+			if !known && !f.acceptedBy(r.Program.Scopes.Filter(r.Program.Accept, x.Scenario)) {
 				place[f.Signature] = len(place)
 			}
 		}

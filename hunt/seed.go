@@ -162,7 +162,7 @@ const onlyOfFirstRun = trial.Output | trial.Trace | trial.CrashPoints | trial.St
 // judge makes a run of the seed. Only the first has the plan that the job may have.
 func (x *plannedSeed) judge(try planner.Try) (run judgedRun, _ patterns.Observation, err error) {
 	t, isFirst := x.first, try.IsFirst()
-	t.Purpose, t.Accepted, t.Keep = trial.Search, x.config.Accept, t.Keep&^onlyOfFirstRun.If(!isFirst)|trial.Observation
+	t.Purpose, t.Accepted, t.Keep = trial.Search, x.config.acceptedIn(t.Of.Name), t.Keep&^onlyOfFirstRun.If(!isFirst)|trial.Observation
 	if try.OfRoot {
 		t.Purpose, run.repeats = trial.Repeat, fmt.Sprint(try.Run)
 	}
@@ -185,7 +185,7 @@ func (x *plannedSeed) judge(try planner.Try) (run judgedRun, _ patterns.Observat
 // does not repeat, that run quotes it.
 func (x *plannedSeed) judgeControl(of judgedRun) (judgedRun, error) {
 	control, t := of.controls[0], x.first
-	t.Purpose, t.Accepted, t.Keep = trial.Repeat, x.config.Accept, t.Keep&^onlyOfFirstRun
+	t.Purpose, t.Accepted, t.Keep = trial.Repeat, x.config.acceptedIn(t.Of.Name), t.Keep&^onlyOfFirstRun
 	t.Plan, t.Bugs = control.Plan.Compact(), nil
 	result, err := x.runner.Run(t)
 	if err != nil {
@@ -202,7 +202,7 @@ func (x *plannedSeed) judgeControl(of judgedRun) (judgedRun, error) {
 
 // observe returns what an observing run shows. The runner makes that run for the first seed that needs it.
 func (r *seeds) observe(like trial.Trial, try planner.Try) (observation, error) {
-	t := trial.Trial{Purpose: trial.Observe, Of: like.Of, Keep: trial.FullObservation, Fresh: like.Fresh, Accepted: r.config.Accept}
+	t := trial.Trial{Purpose: trial.Observe, Of: like.Of, Keep: trial.FullObservation, Fresh: like.Fresh, Accepted: r.config.acceptedIn(like.Of.Name)}
 	t.Source = trial.Source{Try: &try, Bugs: like.Bugs, Schedule: like.Schedule}
 	x, err := r.runner.Run(t)
 	if err != nil {

@@ -91,7 +91,8 @@ func (c *Config) goesOn(of trial.Profile, run judgedRun) bool {
 // reports says whether the hunt reports a finding of a scenario, and does not only count it.
 func (c *Config) reports(scenario string, f outcome.Finding) bool {
 	expected := c.Wanted != "" || slices.Contains(c.Expected[scenario], f.Rule)
-	return verdict.Reported(verdict.BesideExpected(c.Accept, c.Expected[scenario]...), f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Decides(f))
+	accepted := verdict.BesideExpected(c.acceptedIn(scenario), c.Expected[scenario]...)
+	return verdict.Reported(accepted, f, expected) && (c.Wanted == "" || verdict.Pattern(c.Wanted).Decides(f))
 }
 
 // standing returns the run that stands for a seed: the one that decided it, or else one with a library's defect to report. Of

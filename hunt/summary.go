@@ -92,6 +92,7 @@ type Summary struct {
 	shared     map[string]bool           // the observing runs that are counted
 	gapsOfAll  []string                  // the entries of Hollow that are about all runs together
 	strict     []string                  // the scenarios with that setting
+	scopes     Scopes                    // of the keys of Accepted
 	blind      []string                  // the scenarios that cannot show a lost write
 	silenced   []reports.Warning         // accepted warnings of the whole hunt, which a merge must count again
 
@@ -160,7 +161,7 @@ func (s *Summary) add(x Run, accept []string) {
 		s.shared[r.Name] = true
 	}
 	own := s.tallyOf(x.Scenario)
-	accept = verdict.BesideExpected(accept, own.expected...)
+	accept = verdict.BesideExpected(s.scopes.Filter(accept, x.Scenario), own.expected...)
 	own.counts.count(x)
 	s.count(x)
 	s.Events += x.Events

@@ -138,7 +138,7 @@ func (h *hunt) withoutSharing(j job, run judgedRun) judgedRun {
 		}
 	}
 	x, err := h.runner.Run(j.first.Of.Trial(trial.Baseline, &solo, 0))
-	if err != nil || len(NotAccepted(x.Outcome, h.Accept)) == 0 {
+	if err != nil || len(NotAccepted(x.Outcome, h.acceptedIn(j.first.Of.Name))) == 0 {
 		return run // an error does not cost the run its result; the next run will meet it again
 	}
 	return judgedRun{Answer: x.Answer, Plan: &solo, Pattern: run.Pattern}

@@ -15,11 +15,12 @@ import (
 
 // sampleAccepted keeps an accepted bug, unless it is accepted by the name of its defect.
 func (h *hunt) sampleAccepted(f Found) {
-	i := slices.IndexFunc(h.Accept, func(p string) bool { return verdict.Pattern(p).Selects(f.Finding) })
-	if i < 0 || f.Finding.Class != outcome.Bug || slices.Contains(h.Accept, f.Finding.Defect) || h.Shard.Of > 0 {
+	patterns := h.acceptedIn(f.Scenario.Name)
+	i := slices.IndexFunc(patterns, func(p string) bool { return verdict.Pattern(p).Selects(f.Finding) })
+	if i < 0 || f.Finding.Class != outcome.Bug || slices.Contains(patterns, f.Finding.Defect) || h.Shard.Of > 0 {
 		return
 	}
-	pattern, alike := h.Accept[i], 0
+	pattern, alike := patterns[i], 0
 	for _, known := range h.accepted[pattern] {
 		if known.Finding.Defect == f.Finding.Defect {
 			alike++

@@ -52,7 +52,10 @@ func (s *Summary) addGapsOfScenarios() {
 		if !s.judgesApart(t) || len(t.violated) > 0 {
 			continue
 		}
-		t.counts.Accepted = s.Accepted
+		t.counts.Accepted = map[string]int{}
+		for _, pattern := range s.acceptedIn(t.name) {
+			t.counts.Accepted[pattern] = s.Accepted[pattern]
+		}
 		t.hollow = t.counts.gaps()
 		for _, gap := range t.hollow {
 			if !slices.Contains(s.Hollow, gap) {
@@ -78,7 +81,7 @@ func (s *Summary) Results() []verdict.Result {
 // whole returns the counts of the hunt as a whole.
 func (s *Summary) whole() verdict.Result {
 	r := verdict.Result{Runs: s.Runs, Missing: s.Missing, Mismatches: s.Mismatches, Lost: s.lostEntries(), Faults: s.faultTotals()}
-	r.Accepted = s.acceptedPatterns()
+	r.Accepted = s.acceptedIn("")
 	r.Tested = verdict.Tested{Conclusive: s.conclusive, Examined: s.Examined, Incomplete: declared.Incomplete(s.Recipes)}
 	for _, f := range s.failures {
 		r.Findings = append(r.Findings, f.finding())
@@ -90,7 +93,7 @@ func (s *Summary) resultOf(t *scenarioTally) verdict.Result {
 	r := verdict.Result{
 		Name: t.name, Runs: t.counts.Runs, Undecided: t.counts.Unknown, Violated: slices.Sorted(maps.Keys(t.violated)), Expected: t.expected,
 		Hollow: t.hollow, Missing: s.Missing, CutShort: s.Stopped == AtFinding, Warned: s.failingWarnings(t.name),
-		Blind: s.blindSpots(t.name), Accepted: s.acceptedPatterns(),
+		Blind: s.blindSpots(t.name), Accepted: s.acceptedIn(t.name),
 	}
 	if s.Canary.Missed() && s.Canary.Scenario == t.name {
 		r.MissedCanary = s.Canary.String()

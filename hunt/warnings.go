@@ -3,7 +3,6 @@ package hunt
 import (
 	"bytes"
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/judge"
@@ -50,9 +49,9 @@ func (s *Summary) warn(scenario string, w history.Warning) {
 		s.blind = append(s.blind, scenario)
 	}
 	accepted := false
-	for pattern, runs := range s.Accepted {
+	for _, pattern := range s.acceptedIn(scenario) {
 		if warnings.Accepts(pattern, w) {
-			s.Accepted[pattern], accepted = max(runs, 1), true
+			s.Accepted[pattern], accepted = max(s.Accepted[pattern], 1), true
 		}
 	}
 	if accepted {
@@ -113,8 +112,6 @@ func (h *hunt) warnOfLonelyLocks() {
 		}
 	}
 }
-
-func (s *Summary) acceptedPatterns() []string { return slices.Sorted(maps.Keys(s.Accepted)) }
 
 func isOfHunt(w reports.Warning) bool { return w.Runs == 0 }
 

@@ -58,6 +58,26 @@ func TestAScenarioFromAFile(t *testing.T) {
 	require.Contains(t, r.err, "zoobreak: pair.json: line 7, clints: there is no such field; there are ")
 }
 
+func TestEachFileOfAHuntKeepsItsAcceptances(t *testing.T) {
+	t.Parallel()
+	slowtest.Mark(t)
+	dir := t.TempDir()
+	for name, key := range map[string]string{"a": "accept", "b": "accept", "c": "x-nothing"} {
+		write(t, filepath.Join(dir, name+".json"), strings.NewReplacer("calm-pair", "pair-"+name, `"expects"`, `"`+key+`"`).Replace(calmPair))
+	}
+	for _, c := range []struct {
+		args string
+		code int
+	}{{"a.json b.json", 0}, {"a.json c.json", 1}, {"c.json a.json", 1}, {"a.json c.json --accept committed-log-durability", 0}} {
+		r := zoobreakIn(t, dir, strings.Fields("hunt --seeds 1..2 --shrink 0 --keep-going --result r.json "+c.args)...)
+		merged := zoobreakIn(t, dir, "merge", "r.json")
+		require.Equal(t, []int{c.code, c.code}, []int{r.code, merged.code}, "%s\n%s%s", c.args, r.out, r.err)
+		require.NotContains(t, r.err, "together with others")
+		require.NotContains(t, r.out+merged.out, "zoobreak-out/pair-a-", c.args)
+		require.Equal(t, c.code == 1, strings.Contains(r.out, "zoobreak-out/pair-c-"), r.out)
+	}
+}
+
 func TestAHuntRefusesToExpectAnUnknownRule(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -17,7 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
-// takeSettings decides those of the hunt as a whole. A scenario file has a say only if it is hunted alone.
+// takeSettings decides those of the hunt as a whole. A scenario file has a say only if it is hunted alone, but keeps its acceptances.
 func (f *huntFlags) takeSettings(c *cobra.Command, hunted []*scenarios.Scenario) (err error) {
 	if len(hunted) == 1 {
 		f.set = settingsOf(hunted[0])
@@ -26,7 +26,7 @@ func (f *huntFlags) takeSettings(c *cobra.Command, hunted []*scenarios.Scenario)
 	}
 	for _, s := range hunted {
 		for _, e := range settingsOf(s).Changes(settings.Hunt, settings.File) {
-			if e.Source == settings.File && len(hunted) > 1 {
+			if e.Source == settings.File && len(hunted) > 1 && e.Name != "accept" {
 				warnOfSettings(e.Ignored("the file of " + s.Name + " is hunted together with others"))
 			}
 		}

@@ -43,7 +43,7 @@ func (r *Result) runSeeds(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", cmp.Or(r.Settings.Origin("seeds").Spelling, "seeds"), err)
 	}
-	c.Accept, c.Wanted = r.Patterns(), string(r.Expect)
+	c.Accept, c.Scopes, c.Wanted = r.Patterns(), r.scopes, string(r.Expect)
 	if err := r.Prepare(&c); err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package regression
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"time"
 
@@ -61,6 +62,7 @@ type Test struct {
 	AfterPlan  func(Plan) error // the plan's workers are still there; an error ends the test
 	Failing    func(hunt.Found) // gets the first finding of each run that fails the test, before it is shrunk
 
+	scopes    hunt.Scopes       // of the acceptances that only some of the hunted files have
 	silencing []string          // the accepted patterns that Shown has needed
 	blind     []history.Warning // those that it has shown, and that leave the test without a verdict
 }
@@ -78,6 +80,9 @@ func New(front Front, x settings.Resolved, hunted []*scenarios.Scenario, own ...
 	for _, pattern := range x.Accept {
 		t.Accepted = append(t.Accepted, Acceptance{Rule: pattern, Reason: x.ReasonFor(pattern)})
 	}
+	if len(hunted) > 1 {
+		t.acceptAsFiles()
+	}
 	if x.NoNeighbors {
 		t.Neighbors.When = neighbors.Never
 	}
@@ -88,17 +93,40 @@ func New(front Front, x settings.Resolved, hunted []*scenarios.Scenario, own ...
 	return t
 }
 
-// maskPatterns removes the secrets that patterns spell out, because results print and store those. They match the same findings.
-func (t *Test) maskPatterns() {
+// acceptAsFiles adds what the file of each scenario accepts, for that scenario only.
+func (t *Test) acceptAsFiles() {
+	t.scopes = hunt.Scopes{}
 	for _, s := range t.Scenarios {
-		t.Expect = verdict.Pattern(scenarios.MaskSignature(s, string(t.Expect)))
-		for i, a := range t.Accepted {
-			t.Accepted[i].Rule = scenarios.MaskSignature(s, a.Rule)
-		}
-		for i, a := range t.Expired {
-			t.Expired[i].Rule = scenarios.MaskSignature(s, a.Rule)
+		for _, pattern := range s.Settings.Accept {
+			rule := t.masked(pattern)
+			if slices.Contains(t.Settings.Accept, pattern) || slices.Contains(t.scopes[rule], s.Name) {
+				continue
+			}
+			if t.scopes[rule] == nil {
+				t.Accepted = append(t.Accepted, Acceptance{Rule: pattern, Reason: s.Settings.ReasonFor(pattern)})
+			}
+			t.scopes[rule] = append(t.scopes[rule], s.Name)
 		}
 	}
+	maps.DeleteFunc(t.scopes, func(_ string, names []string) bool { return len(names) == len(t.Scenarios) })
+}
+
+// maskPatterns removes the secrets that patterns spell out, because results print and store those. They match the same findings.
+func (t *Test) maskPatterns() {
+	t.Expect = verdict.Pattern(t.masked(string(t.Expect)))
+	for i, a := range t.Accepted {
+		t.Accepted[i].Rule = t.masked(a.Rule)
+	}
+	for i, a := range t.Expired {
+		t.Expired[i].Rule = t.masked(a.Rule)
+	}
+}
+
+func (t *Test) masked(pattern string) string {
+	for _, s := range t.Scenarios {
+		pattern = scenarios.MaskSignature(s, pattern)
+	}
+	return pattern
 }
 
 // Acceptance is a pattern of findings that fail nothing.
@@ -139,6 +167,7 @@ func (t *Test) AcceptStanding(file string) (err error) {
 	standing, t.Expired, err = hunt.ReadAcceptances(file, time.Now())
 	for _, a := range standing {
 		t.Accepted = append(t.Accepted, Acceptance{a.Rule, a.Reason, true})
+		delete(t.scopes, t.masked(a.Rule))
 	}
 	t.maskPatterns()
 	return err
