@@ -33,8 +33,8 @@ const (
 	OptionalRuleBroken WarningKind = "optional-rule"
 	// ValuesLate: acknowledged values of a ready workload turned up only after the time that settle allows.
 	ValuesLate WarningKind = "values-late"
-	// ErrorMayBeHidden: a lost write counted as acknowledged, but had an output or a reply that no other write had. Or the final check
-	// exited with 0, but printed that something is false.
+	// ErrorMayBeHidden: a lost write counted as acknowledged, but had an output or a reply that no other write had. Or a check
+	// exited with 0, but printed that something is false, or dropped the failure of a command.
 	ErrorMayBeHidden WarningKind = "error-may-be-hidden"
 	// PIDFileRemoved: a server could not start until the PID or lock file that a crash had left blank was removed.
 	PIDFileRemoved WarningKind = "pid-file-removed"

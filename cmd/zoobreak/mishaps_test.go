@@ -55,6 +55,29 @@ func TestAFailureInTheMiddleOfAScriptGetsAWarning(t *testing.T) {
 	})
 }
 
+func TestACheckThatDropsAFailureGivesNoVerdict(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	dir, zoobreak := programsIn(t, nil)
+	const probed = "probe: 'true'\n"
+	for _, c := range []fileCase{
+		{"probe: cat /missing; true", 2, "in the probe, `cat /missing` ends with exit code 1"},
+		{"probe: test -e /missing; true", 2, "the probe can succeed although `test -e /missing` fails"},
+		{"  ready: cat /missing; true\n" + probed, 2, "in the ready of db"},
+		{probed + "check: '! cat /etc/hosts; true'", 2, "the check can succeed although"},
+		{"probe: cat /missing || true; true", 0, ""},
+		{"probe: cat /missing; true\naccept: error-may-be-hidden", 0, ""},
+		{probed + "setup: cat /missing; true", 0, "in setup"},
+	} {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "system.yaml"), []byte(idleServer+c.file), 0o666))
+		r := zoobreak("hunt", "--seeds", "1..1", "--workers", "1", "system.yaml")
+		assert.Equal(t, c.code, r.code, "%s\n%s%s", c.file, r.out, r.err)
+		assert.Contains(t, r.out+r.err, c.says, c.file)
+	}
+}
+
 func TestAFailedAssertionIsNeverDropped(t *testing.T) {
 	files := map[string]string{
 		"sdk.sh": `echo '{"antithesis_assert": {"assert_type": "always", "message": "rows", "hit": true, "condition": '$1'}}' >> $ANTITHESIS_SDK_LOCAL_OUTPUT`,

@@ -85,7 +85,7 @@ var blindSpots = []Row{
 	},
 	{
 		Kind: history.ErrorMayBeHidden, Result: NoVerdict, OfProgram: true, Title: "Error taken for a success",
-		Meaning: "A call or the final check counted as a success, but its output looks like an error.",
+		Meaning: "A call or a check counted as a success, but its output looks like an error, or its script has dropped a failure.",
 		Remedy:  "Make the exit code or the status of the call depend on its result.",
 	},
 	{

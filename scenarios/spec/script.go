@@ -19,7 +19,9 @@ import (
 var (
 	posixShell   = regexp.MustCompile(`^(ba|da|a)?sh$`)
 	shellShebang = regexp.MustCompile(`^#!.*[/ ](ba|da|a)?sh\s`)
-	errexit      = regexp.MustCompile(`(\bset|sh)( +-\w+( +pipefail)?)* +[-+](\w*e|o +errexit)`)
+	errexit      = regexp.MustCompile(`(\bset|sh)( +-\w+| +-\w*o +\w+)* +[-+](\w*e|\w*o +errexit)`)
+	// mayStop matches what can end a script at a failure without its own set -e: a sourced file, or a trap.
+	mayStop = regexp.MustCompile(`(?m)(^|[;&]) *(\.|source) |\btrap .* ERR\b`)
 )
 
 const maxScript = 1 << 20
@@ -91,6 +93,19 @@ func (r role) script(name string, command words, dir string) *deploy.Script {
 		return nil
 	}
 	return &deploy.Script{Name: name, Commands: s.commands}
+}
+
+// checkScript is script for a command on whose success a pass rests.
+func (r role) checkScript(name string, command words, dir string) *deploy.Script {
+	script := r.script(name, command, dir)
+	if script == nil {
+		return nil
+	}
+	script.IsCheck = true
+	for _, test := range r.droppedTests(command, dir) {
+		script.DroppedTests = append(script.DroppedTests, test.source)
+	}
+	return script
 }
 
 func (s *scriptReader) source(n syntax.Node) string {
@@ -200,19 +215,36 @@ func wordPattern(parts []syntax.WordPart, special string) string {
 	return all.String()
 }
 
-// uselessTests finds comparisons whose result a script drops. The shell makes them itself, so no run can see them fail.
+// droppedTest is a comparison whose result a script drops. The shell makes it itself, so no run can see it fail.
+type droppedTest struct {
+	source      string
+	despiteSetE bool
+}
+
+func (r role) droppedTests(command words, dir string) (all []droppedTest) {
+	s := parseScript(r.scriptText(command, dir))
+	stops := errexit.MatchString(s.text) || mayStop.MatchString(s.text) || errexit.MatchString(strings.Join(command, " "))
+	for i, statement := range s.statements[:max(0, len(s.statements)-1)] {
+		switch {
+		case s.usesStatus(s.statements[i+1:]):
+		case statement.Negated || isConjunctionOfTests(statement.Cmd, stops):
+			all = append(all, droppedTest{s.excerpt(statement), true})
+		case isTest(statement.Cmd) && !stops:
+			all = append(all, droppedTest{s.excerpt(statement.Cmd), false})
+		}
+	}
+	return all
+}
+
+// uselessTests names the dropped comparisons of all scripts.
 func (f *File) uselessTests(dir string) (all []warning) {
 	check := func(path string, r role, command words) {
-		s := parseScript(r.scriptText(command, dir))
-		stops := errexit.MatchString(s.text) || errexit.MatchString(strings.Join(command, " "))
-		for i, statement := range s.statements[:max(0, len(s.statements)-1)] {
-			switch {
-			case s.usesStatus(s.statements[i+1:]):
-			case statement.Negated || isConjunctionOfTests(statement.Cmd):
-				all = append(all, warning{path, fmt.Errorf("the result of `%s` can be lost, even with set -e; write \"|| exit 1\" after it", s.excerpt(statement))})
-			case isTest(statement.Cmd) && !stops:
-				all = append(all, warning{path, fmt.Errorf("the result of `%s` has no effect, because only the last command counts; begin the script with \"set -e\"", s.excerpt(statement.Cmd))})
+		for _, test := range r.droppedTests(command, dir) {
+			err := fmt.Errorf("the result of `%s` has no effect, because only the last command counts; begin the script with \"set -e\"", test.source)
+			if test.despiteSetE {
+				err = fmt.Errorf("the result of `%s` can be lost, even with set -e; write \"|| exit 1\" after it", test.source)
 			}
+			all = append(all, warning{path, err})
 		}
 	}
 	check("probe", role{}, f.Probe)
@@ -226,9 +258,14 @@ func (f *File) uselessTests(dir string) (all []warning) {
 	return all
 }
 
-func isConjunctionOfTests(c syntax.Command) bool {
+// isConjunctionOfTests leaves out "A && false" in a script that stops at a failure: that asserts the failure of A.
+func isConjunctionOfTests(c syntax.Command, stops bool) bool {
 	both, ok := c.(*syntax.BinaryCmd)
-	return ok && both.Op == syntax.AndStmt && isTest(both.Y.Cmd)
+	if !ok || both.Op != syntax.AndStmt || !isTest(both.Y.Cmd) {
+		return false
+	}
+	call, isCall := both.Y.Cmd.(*syntax.CallExpr)
+	return !stops || !isCall || call.Args[0].Lit() != "false"
 }
 
 func isTest(c syntax.Command) bool {

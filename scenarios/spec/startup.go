@@ -203,9 +203,9 @@ func (f *File) deployment(dir string) *deploy.System {
 		Check: f.checkCommand(), Tools: f.tools, Compose: f.composeSummary(), HasGoClients: f.hasGoClients(),
 
 		SetupScript: role{}.script("setup", f.Setup, dir),
-		ReadyScript: role{}.script("ready", f.Ready.command(), dir),
-		ProbeScript: role{}.script("the probe", f.Probe, dir),
-		CheckScript: role{}.script("the check", f.Check, dir),
+		ReadyScript: role{}.checkScript("ready", f.Ready.command(), dir),
+		ProbeScript: role{}.checkScript("the probe", f.Probe, dir),
+		CheckScript: role{}.checkScript("the check", f.checkCommand(), dir),
 	}
 	s.RelativePaths = f.relativePaths()
 	s.ReadyAt, _ = f.endpoint(f.Ready, "") // startupFlaw reports the error
@@ -246,7 +246,7 @@ func (f *File) deployed(r role, dir string) deploy.Role {
 		Init: args(r.Init), Ready: args(r.readyCommand()), DependsOn: r.DependsOn, Sequential: r.Sequential, Volumes: r.Volumes,
 
 		InitScript:  r.script("the init of "+r.Name, r.Init, dir),
-		ReadyScript: r.script("the ready of "+r.Name, r.readyCommand(), dir),
+		ReadyScript: r.checkScript("the ready of "+r.Name, r.readyCommand(), dir),
 	}
 	d.ReadyAt, _ = f.endpoint(r.Ready, r.Name) // startupFlaw reports the error
 	if p := r.Previous; p != nil {

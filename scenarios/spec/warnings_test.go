@@ -62,13 +62,17 @@ func TestExpectsNamesRules(t *testing.T) {
 
 func TestAComparisonWithoutEffectGetsAWarning(t *testing.T) {
 	assertWarnings(t, map[string]string{
-		loneServer + "probe: test -e a; true":              "the result of `test -e a` has no effect",
-		loneServer + "check: '! grep x a; true'":           "even with set -e",
-		loneServer + "check: test -e a && test -e b; true": "even with set -e",
-		loneServer + "probe: set -eu; test -e a; true":     "",
-		loneServer + "probe: test -e a; exit $?":           "",
-		loneServer + "probe: true; test -e a":              "",
-		loneServer + "check: test -e a; true":              "",
+		loneServer + "probe: test -e a; true":                            "the result of `test -e a` has no effect",
+		loneServer + "check: '! grep x a; true'":                         "even with set -e",
+		loneServer + "check: test -e a && test -e b; true":               "even with set -e",
+		loneServer + "probe: set -eu; test -e a; true":                   "",
+		loneServer + "probe: set -o nounset -o errexit; test -e a; true": "",
+		loneServer + "probe: . ./strict.sh; test -e a; true":             "",
+		loneServer + "probe: trap 'exit 1' ERR; test -e a; true":         "",
+		loneServer + "check: grep x a && false; true":                    "",
+		loneServer + "probe: test -e a; exit $?":                         "",
+		loneServer + "probe: true; test -e a":                            "",
+		loneServer + "check: test -e a; true":                            "",
 	})
 }
 

@@ -10,6 +10,10 @@ import (
 type Script struct {
 	Name     string // for people: "the probe"
 	Commands []ScriptCommand
+	// IsCheck says that a pass rests on the script's success.
+	IsCheck bool
+	// DroppedTests has the source of a check's comparisons whose result is lost.
+	DroppedTests []string
 }
 
 // ScriptCommand is a simple command of a Script.

@@ -27,7 +27,21 @@ func (p *drivenProcess) Died(f history.ProcessFailure) {
 }
 
 // warnOfIgnoredFailures is called when a script has succeeded on a guest. It names each failed command whose exit code the script drops.
+// Only the user knows whether such a failure matters, so one in a check takes the verdict away.
 func (d *Deployment) warnOfIgnoredFailures(script *deploy.Script, g *trap.Guest) {
+	if script == nil {
+		return
+	}
+	kind := warnings.InputSuspect
+	if script.IsCheck {
+		kind = history.ErrorMayBeHidden
+	}
+	for _, test := range script.DroppedTests {
+		d.world.Warn(history.Warning{
+			Kind: kind, Subject: script.Name + ": " + test,
+			Message: fmt.Sprintf("%s can succeed although `%s` fails", script.Name, test), Remedy: `write "|| exit 1" after it`,
+		})
+	}
 	for _, c := range g.SurvivedFailures() {
 		command, how := script.Ignores(c.Args), "ends with "+c.Exit.String()
 		if c.Complaint != "" {
@@ -37,7 +51,7 @@ func (d *Deployment) warnOfIgnoredFailures(script *deploy.Script, g *trap.Guest)
 			continue
 		}
 		d.world.Warn(history.Warning{
-			Kind: warnings.InputSuspect, Subject: script.Name + ": " + command.Source,
+			Kind: kind, Subject: script.Name + ": " + command.Source,
 			Message: fmt.Sprintf("in %s, `%s` %s, but the script goes on and succeeds", script.Name, command.Source, how),
 			Remedy:  `begin the script with "set -e"; if that command may fail, write "|| true" after it`,
 		})
