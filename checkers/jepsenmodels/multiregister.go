@@ -32,6 +32,9 @@ type registers struct {
 	values numbering
 	offset map[string]int
 	names  []jepsen.Value
+
+	takesNil   bool // a completed read of nil counts like that of any other value
+	skippedNil bool // one did not count
 }
 
 type microStep struct {
@@ -43,13 +46,30 @@ type microStep struct {
 // checkMultiRegister follows Knossos: a read of nil matches any value. Knossos has no default for the initial values,
 // so here they are unknown.
 func checkMultiRegister(c *checker, ops []*jepsen.Op) error {
-	r := registers{values: numbering{}, offset: map[string]int{}}
-	p := linearize.Problem[string]{Size: func(state string) int { return len(state) }}
 	ops = filter(ops, func(op *jepsen.Op) bool { return succeeded(op) || notFailed(op) && op.F != "read" })
+	r := registers{}
+	result, err := r.search(ops, c.initial)
+	if err != nil {
+		return err
+	}
+	if c.initial == nil && !c.unknownStart {
+		c.note("each register may start with any value (--initial)")
+	}
+	if c.guessed && r.skippedNil && result.Verdict == linearize.Linearizable {
+		literal, _ := (&registers{takesNil: true}).search(ops, c.initial) // the same operations had no error
+		c.compareWithLiteralNil(literal, ops, "--model multi-register allows that")
+	}
+	c.searched(linMultiRegister, "", result, ops)
+	return nil
+}
+
+func (r *registers) search(ops []*jepsen.Op, initial *jepsen.Value) (linearize.Result, error) {
+	r.values, r.offset = numbering{}, map[string]int{}
+	p := linearize.Problem[string]{Size: func(state string) int { return len(state) }}
 	for _, op := range ops {
 		steps, err := r.steps(op)
 		if err != nil {
-			return err
+			return linearize.Result{}, err
 		}
 		step := linearize.Op[string]{Call: op.From, Return: returned(op), Effect: linearize.ReadOnly, Class: op.Arg.Canonical()}
 		for _, s := range steps {
@@ -61,18 +81,16 @@ func checkMultiRegister(c *checker, ops []*jepsen.Op) error {
 		p.Ops = append(p.Ops, step)
 	}
 	p.Unknown = strings.Repeat(unknownCode, len(r.names))
-	if p.Initial = p.Unknown; c.initial != nil {
-		p.Initial = r.initial(*c.initial)
-	} else if !c.unknownStart {
-		c.note("each register may start with any value (--initial)")
+	if p.Initial = p.Unknown; initial != nil {
+		p.Initial = r.initial(*initial)
 	}
-	c.searched(linMultiRegister, "", linearize.Check(p), ops)
-	return nil
+	return linearize.Check(p), nil
 }
 
 func (r *registers) steps(op *jepsen.Op) (steps []microStep, err error) {
 	value, line := op.Arg, op.Line
-	if succeeded(op) && !op.Result.IsNil() {
+	hasResult := succeeded(op) && !op.Result.IsNil()
+	if hasResult {
 		value, line = op.Result, op.ReturnLine
 	}
 	transaction, ok := jepsen.Transaction(value)
@@ -84,7 +102,8 @@ func (r *registers) steps(op *jepsen.Op) (steps []microStep, err error) {
 		if s.F == "append" {
 			return nil, fmt.Errorf("line %d: a multi-register has no :append; %s", line, useElle)
 		}
-		if !write && s.Value.IsNil() {
+		if !write && s.Value.IsNil() && !(r.takesNil && hasResult) {
+			r.skippedNil = r.skippedNil || hasResult
 			continue
 		}
 		name := s.Key.Canonical()

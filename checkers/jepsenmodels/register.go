@@ -11,6 +11,7 @@ import (
 var linRegister = rule{"LIN-register", "Reads and writes of a register have one order that respects real time, in which each read returns what was written last."}
 
 // checkRegister follows Knossos: the register starts as nil, and a read of nil is possible in every state.
+// Such a read can also be a lost write, so a pass that depends on it needs the user to name the model.
 func checkRegister(c *checker, ops []*jepsen.Op) error {
 	accesses, err := accessesOf(ops)
 	if err != nil {
@@ -20,8 +21,8 @@ func checkRegister(c *checker, ops []*jepsen.Op) error {
 	result := linearize.Register(accesses, initial)
 	if strict := result; strict.Verdict != linearize.Linearizable && dropNilReads(accesses) {
 		result = linearize.Register(accesses, initial)
-		if strict.Verdict == linearize.Violated && result.Verdict == linearize.Linearizable {
-			c.note("%s is valid only because a read of nil matches any value, as in Knossos; --model linear-register takes nil literally", ops[strict.Stuck])
+		if result.Verdict == linearize.Linearizable {
+			c.compareWithLiteralNil(strict, ops, "--model cas-register allows that, and --model linear-register takes nil literally")
 		}
 	}
 	if result.Verdict == linearize.Violated && c.initial == nil && initial != nil && linearize.Register(accesses, nil).Verdict == linearize.Linearizable {
@@ -29,6 +30,20 @@ func checkRegister(c *checker, ops []*jepsen.Op) error {
 	}
 	c.searched(linRegister, "register.", result, ops)
 	return nil
+}
+
+// compareWithLiteralNil is for a history that is valid if a read of nil says nothing. It takes the result of the search in which
+// nil is a value like others.
+func (c *checker) compareWithLiteralNil(literal linearize.Result, ops []*jepsen.Op, remedy string) {
+	const relies = "%s is valid only if a read of nil matches any value, as in Knossos; %s"
+	switch {
+	case literal.Verdict == linearize.Violated && c.guessed:
+		c.undecided(relies, ops[literal.Stuck], remedy)
+	case literal.Verdict == linearize.Violated:
+		c.note(relies, ops[literal.Stuck], remedy)
+	case literal.Verdict == linearize.Undecided && c.guessed:
+		c.undecided("the search gave up at %s, unless a read of nil matches any value; %s", ops[literal.Stuck], remedy)
+	}
 }
 
 // checkOwnRegister has the semantics of our own format: the initial value is unknown, and nil is a value like others.
@@ -104,16 +119,39 @@ type versioned struct {
 // checkVersioned checks values [version value]. The version starts at 0 and grows by 1 with each update; nil in
 // either place of a result matches anything.
 func checkVersioned(c *checker, ops []*jepsen.Op) error {
+	ops, initial := filter(ops, notFailed), c.start(jepsen.Nil)
+	result, err := searchVersioned(ops, initial, false)
+	if err != nil {
+		return err
+	}
+	if c.guessed && result.Verdict == linearize.Linearizable && slices.ContainsFunc(ops, readsNoValue) {
+		literal, _ := searchVersioned(ops, initial, true) // the same operations had no error
+		c.compareWithLiteralNil(literal, ops, "--model versioned-register allows that")
+	}
+	c.searched(linRegister, "register.", result, ops)
+	return nil
+}
+
+// readsNoValue reports whether an operation on a versioned register has read nil.
+func readsNoValue(op *jepsen.Op) bool {
+	_, value, isPair := op.Result.Pair()
+	return op.F == "read" && succeeded(op) && (!isPair || value.IsNil())
+}
+
+// searchVersioned with takesNil lets a read of nil match only a register that has no value.
+func searchVersioned(ops []*jepsen.Op, initial *jepsen.Value, takesNil bool) (linearize.Result, error) {
 	p := linearize.Problem[versioned]{Initial: versioned{version: -1}, Unknown: versioned{version: -1}}
-	if initial := c.start(jepsen.Nil); initial != nil {
+	if initial != nil {
 		p.Initial = versioned{0, initial.Canonical()}
 	}
-	ops = filter(ops, notFailed)
 	written := map[int64]bool{}
 	for _, op := range ops {
 		before, after, err := transition(op)
 		if err != nil {
-			return err
+			return linearize.Result{}, err
+		}
+		if takesNil && readsNoValue(op) {
+			before.value = jepsen.Nil.Canonical()
 		}
 		step := linearize.Op[versioned]{Call: op.From, Return: returned(op), Class: op.F + op.Arg.Canonical()}
 		if op.F == "read" {
@@ -135,8 +173,7 @@ func checkVersioned(c *checker, ops []*jepsen.Op) error {
 		}
 		p.Ops = append(p.Ops, step)
 	}
-	c.searched(linRegister, "register.", linearize.Check(p), ops)
-	return nil
+	return linearize.Check(p), nil
 }
 
 // transition returns the state that an operation requires, and the value that it leaves. Unknown parts are free.
