@@ -42,3 +42,11 @@ func TestAHuntOnApachesServers(t *testing.T) {
 	require.True(t, passed, output)
 	require.Regexp(t, `server-log +1 clean`, output)
 }
+
+func TestApachesServersWithoutJavaAreAnError(t *testing.T) {
+	realproc.Need(t)
+	t.Setenv("JAVA_HOME", t.TempDir())
+	passed, output := victim(t, t.TempDir(), "^OnApache$")
+	require.False(t, passed, output)
+	require.Contains(t, output, "World.Apache: ")
+}
