@@ -85,8 +85,8 @@ func (c *puppet) act() {
 			break
 		}
 		if c.silence == verdicts.Quits && c.p.Running() {
+			c.close() // a puppet that is killed here has not returned, and starts again
 			c.report(c.silence.Done())
-			c.close()
 			return
 		}
 		c.refuse(err)
