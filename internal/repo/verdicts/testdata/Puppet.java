@@ -112,8 +112,8 @@ final class Puppet {
             } catch (KeeperException e) {
                 failed(e);
                 if (silence.equals("quits") && client.running()) {
+                    zk.close(); // a puppet that is killed here has not returned, and starts again
                     report("done-quits");
-                    zk.close();
                     return;
                 }
                 refuse(e);

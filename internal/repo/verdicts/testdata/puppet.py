@@ -119,8 +119,8 @@ class Puppet:
             if self.gave_up and SCRIPT["GivesUp"] == "returns":
                 break
             if self.silence == "quits" and self.running():
+                self.close()  # a puppet that is killed here has not returned, and starts again
                 report("done-quits")
-                self.close()
                 return
             if error:
                 self.refuse(error)
