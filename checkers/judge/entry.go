@@ -3,6 +3,7 @@ package judge
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/clock"
@@ -23,12 +24,13 @@ type entry struct {
 	attempt   *history.Fact // the end of a call that may fail only because of a fault, if it is that
 	refusal   *history.Op   // the request whose refusal by ZooKeeper has made that call fail, if one has
 
-	check     int    // the index of its check in the outcome, or noCheck
-	previous  *entry // the occurrence before it with the same signature
-	optional  bool   // the test has not asked for its rule
-	afterStop bool   // see recorded.Entry
-	innocent  string // what a correct program may have done, if it is only a suspect
-	sent      int    // of such a suspect: see recorded.Entry
+	check     int           // the index of its check in the outcome, or noCheck
+	previous  *entry        // the occurrence before it with the same signature
+	optional  bool          // the test has not asked for its rule
+	afterStop bool          // see recorded.Entry
+	innocent  string        // what a correct program may have done, if it is only a suspect
+	sent      int           // of such a suspect: see recorded.Entry
+	paused    time.Duration // likewise
 
 	decision
 	excuse recorded.Excused

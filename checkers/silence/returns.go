@@ -56,7 +56,8 @@ func returnsAfterErrors(x *held.Index) (all []Suspect) {
 			rule, what = programs.RegisteredOnce, "its registration at"
 		}
 		s := newSuspect(rule, returnsShape, d.declared.Client, d.declared.Seq, err.position, d.returned.Seq)
-		s.Headline, s.Innocent, s.Sent = returnsHeadline, returnsInnocent, sentBefore(x, d.returned)
+		s.Headline, s.Innocent = returnsHeadline, returnsInnocent
+		s.Sent, s.Paused = sentBefore(x, d.returned), pausedBefore(x, d.returned)
 		s.Message = fmt.Sprintf("%s returned at %s, before it was told to stop, and so gave up %s %s; at %s %s",
 			x.HostName(s.Process), d.returned.At, what, d.declared.Path, err.at, err.text)
 		s.Detail = "If the program is meant to end there, let it retract the declaration first.\n"
@@ -98,10 +99,11 @@ func sentBefore(x *held.Index, exit *history.Fact) (n int) {
 }
 
 // Explains reports whether a return in a run with faults may be this one, of the run without them. A program that has finished
-// has either done about as much work, or has run for as long.
-func (f Finish) Explains(other Finish) bool {
+// has either done about as much work, or has run for as long. If it was paused just before, its time may have run out in that pause.
+func (f Finish) Explains(other Finish, paused time.Duration) bool {
 	hasWorkedAsMuch := other.Sent >= f.Sent-f.Sent/10
-	hasRunAsLong := f.At.Sub(other.At).Abs() <= held.Reaction
+	later := other.At.Sub(f.At)
+	hasRunAsLong := -held.Reaction <= later && later <= held.Reaction+paused
 	return other.Process == f.Process && (hasWorkedAsMuch || hasRunAsLong)
 }
 
@@ -194,6 +196,8 @@ func failuresOf(x *held.Index, exit *history.Fact, within time.Duration, broad b
 			add(f.On.Seq, f.On.At, "it had lost its connection")
 		case f.Is("cut", "isolate"):
 			add(f.On.Seq, min(f.End(), exit.At), "it had been cut off")
+		case f.Is("pause") && dialsAfter(x, exit, f):
+			add(f.On.Seq, min(f.End(), exit.At), "it had lost its connection in a pause")
 		case f.Is("hold", "slowlink"):
 			if closing := closeDuring(x, exit, f); closing != nil {
 				add(closing.Call, closing.CallAt, "it had closed its session while it waited for a delayed reply")
@@ -210,6 +214,24 @@ func failuresOf(x *held.Index, exit *history.Fact, within time.Duration, broad b
 		}
 	}
 	return all
+}
+
+// dialsAfter reports whether a program's library has dialed between the start of a pause and the program's end. A request
+// that fails because the pause has outlasted the connection never reaches the network, so only that shows the error.
+func dialsAfter(x *held.Index, exit *history.Fact, pause held.Fault) bool {
+	return slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
+		return f.Kind == history.Dialed && f.Client == exit.Client && f.Seq > pause.On.Seq && f.At.Sub(exit.At) <= held.Reaction
+	})
+}
+
+// pausedBefore returns the length of the longest pause that ended shortly before a return.
+func pausedBefore(x *held.Index, exit *history.Fact) (longest time.Duration) {
+	for _, f := range x.Faults() {
+		if f.Is("pause") && f.Hits(exit.Client) && f.End() <= exit.At && exit.At.Sub(f.End()) <= held.Recently {
+			longest = max(longest, f.End().Sub(f.On.At))
+		}
+	}
+	return longest
 }
 
 // closeDuring returns the request by which a program has closed its session without the reply that a fault delayed, or nil.

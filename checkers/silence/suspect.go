@@ -2,6 +2,7 @@ package silence
 
 import (
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/programs"
@@ -17,9 +18,10 @@ import (
 type Suspect struct {
 	outcome.Finding
 	Kind     recorded.RuleKind
-	Process  int    // as in history.Op.Client; 0 if it is not known
-	Innocent string // that reason; it follows "may only follow from"
-	Sent     int    // of a program that has returned: as in Finish
+	Process  int           // as in history.Op.Client; 0 if it is not known
+	Innocent string        // that reason; it follows "may only follow from"
+	Sent     int           // of a program that has returned: as in Finish
+	Paused   time.Duration // how long it was paused just before
 }
 
 // Suspects returns those of a run that has reached its end, one for each signature. Checks are those of that run.
