@@ -81,7 +81,8 @@ func (r *registers) search(ops []*jepsen.Op, initial *jepsen.Value) (linearize.R
 		p.Ops = append(p.Ops, step)
 	}
 	p.Unknown = strings.Repeat(unknownCode, len(r.names))
-	if p.Initial = p.Unknown; initial != nil {
+	p.Initial = p.Unknown
+	if initial != nil {
 		p.Initial = r.initial(*initial)
 	}
 	return linearize.Check(p), nil
