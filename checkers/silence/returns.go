@@ -216,8 +216,8 @@ func failuresOf(x *held.Index, exit *history.Fact, within time.Duration, broad b
 	return all
 }
 
-// dialsAfter reports whether a program's library has dialed between the start of a pause and the program's end. A request
-// that fails because the pause has outlasted the connection never reaches the network, so only that shows the error.
+// dialsAfter reports whether a program's library has dialed between the start of a pause and shortly after the program's end.
+// A request that fails because the pause has outlasted the connection never reaches the network, so only the dial shows the error.
 func dialsAfter(x *held.Index, exit *history.Fact, pause held.Fault) bool {
 	return slices.ContainsFunc(x.Facts, func(f history.Fact) bool {
 		return f.Kind == history.Dialed && f.Client == exit.Client && f.Seq > pause.On.Seq && f.At.Sub(exit.At) <= held.Reaction
