@@ -76,7 +76,7 @@ func ConcludePlans(all []hunt.Kept) Conclusion {
 func (r *Result) concludeFromSeeds() Conclusion {
 	v := r.Seeds.Verdict
 	c := Conclusion{Status: v.Status}
-	explained := v.Has(verdict.Violation) && len(r.Findings)+len(r.Others) > 0
+	explained := (v.Has(verdict.Violation) || v.Status == verdict.Undecided) && len(r.Findings)+len(r.Others) > 0
 	if slices.ContainsFunc(r.shown(), r.Fails) {
 		c.Status = verdict.Fail
 	}

@@ -2,6 +2,7 @@ package regression
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,6 +29,7 @@ type untestedRuns struct {
 	first   *outcome.Outcome // of those runs
 	byFault bool             // the control run tested something
 	problem string           // why the control run did not, if it shows that
+	found   []hunt.Found     // by the control run, and not accepted
 }
 
 // testsNothing reports whether a run without a finding has left a recipe, a workload or all of the test's checkers idle.
@@ -54,7 +56,7 @@ func (r *Result) noteUntested(u *untestedRuns, o *outcome.Outcome) {
 	if u.left > 0 {
 		return
 	}
-	_, control, err := hunt.Baseline(r.Seeds.Config.Pool, r.Scenarios[0], 1)
+	plan, control, err := hunt.Baseline(r.Seeds.Config.Pool, r.Scenarios[0], 1)
 	switch {
 	case err != nil || control.History == nil: // the hunt's own runs report that
 	case r.testsNothing(control):
@@ -64,7 +66,27 @@ func (r *Result) noteUntested(u *untestedRuns, o *outcome.Outcome) {
 		}
 	default:
 		u.byFault = control.Verdict == outcome.Pass
+		for _, f := range hunt.NotAccepted(control, r.Patterns()) {
+			u.found = append(u.found, hunt.Seen(r.Scenarios[0], plan, control, f))
+		}
 	}
+}
+
+// addControlFailure makes a failure of the control run a finding of the test, unless the seeds have found one of their own.
+func (r *Result) addControlFailure(ctx context.Context) error {
+	s := r.Seeds
+	i := slices.IndexFunc(s.untested.found, r.IsNews)
+	if i < 0 || slices.ContainsFunc(s.Found, r.IsNews) {
+		return nil
+	}
+	seen := s.untested.found[i]
+	t := hunt.Triager{Pool: s.Config.Pool, Runs: s.Config.Shrink, Replays: s.Config.Confirm}
+	f, err := t.Triage(ctx, seen.Scenario, seen.Plan, seen.Finding.Signature)
+	if f.Finding.Signature == "" { // no replay has shown it
+		f.Finding, f.Outcome, f.Plan = seen.Finding, seen.Outcome, seen.Plan
+	}
+	s.Found = append(s.Found, f)
+	return err
 }
 
 // whyCallsFail returns the error of a run in which every recorded call fails, or every create of a recipe. Otherwise it is empty.

@@ -72,6 +72,9 @@ func (r *Result) huntForFramework(ctx context.Context, c hunt.Config) (err error
 	if r.FaultFree != nil {
 		return nil
 	}
+	if err == nil {
+		err = r.addControlFailure(ctx)
+	}
 	for _, w := range s.Warnings {
 		w.Scenario = ""                                            // a test has only one
 		if w.Kind != warnings.HabitWeakened || len(s.Found) == 0 { // one bug can weaken many habits, whose notes would bury it
