@@ -1,6 +1,7 @@
 package gozookeeper
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 	"time"
@@ -64,11 +65,12 @@ func TestNobodyGoesBackInTime(t *testing.T) {
 	zootest.Hunt(t, world(3), func(p *zootest.Process) {
 		conn := connect(p)
 		defer conn.Close()
-		conn.Create("/clock", nil, 0, zk.WorldACL(zk.PermAll))
 		last := int32(0)
 		for ; p.Running(); time.Sleep(20 * time.Millisecond) {
 			if p.Name() == "client A" {
-				conn.Set("/clock", []byte("tick"), -1)
+				if _, err := conn.Set("/clock", []byte("tick"), -1); errors.Is(err, zk.ErrNoNode) {
+					conn.Create("/clock", nil, 0, zk.WorldACL(zk.PermAll)) // if this is lost, the next turn tries again
+				}
 				continue
 			}
 			_, stat, err := conn.Get("/clock")
