@@ -29,10 +29,11 @@ func TestFromAComposeFileToAFinding(t *testing.T) {
 	x.expect(commandOf(t, page, "zoobreak run"), 0, "Ready to accept connections")
 	x.expect(x.commands[0], 0, "Only crashes and recovery are checked")
 	x.expect(x.commands[1], 1, "SET-lost")
-	x.expect(x.commands[2], 1, "\nreproduced:")
+	replay := strings.Replace(x.commands[2], "FINDING", "store-set-lost-*", 1) // short seeds give one finding
+	x.expect(replay, 1, "\nreproduced:")
 
 	x.write("compose.yaml", strings.Replace(x.blocks[0], "everysec", "always", 1))
-	out, code := x.sh(x.commands[2])
+	out, code := x.sh(replay)
 	require.Contains(t, out, "not reproduced")
 	require.Zero(t, code, out)
 }
