@@ -30,7 +30,7 @@ type entry struct {
 	afterStop bool          // see recorded.Entry
 	innocent  string        // what a correct program may have done, if it is only a suspect
 	sent      int           // of such a suspect: see recorded.Entry
-	paused    time.Duration // likewise
+	delayed   time.Duration // likewise
 
 	decision
 	excuse recorded.Excused

@@ -30,7 +30,7 @@ func (l ledger) fails(w history.Warning) bool {
 func (l ledger) enter(e *entry, seed string) {
 	line := recorded.Entry{
 		Rule: e.Rule, Kind: e.kind, Checker: e.Checker, Signature: e.Signature, Process: e.process, At: e.at,
-		Count: max(e.excuse.Count, 1), Ruling: e.ruling, Excuse: e.excuse, AfterStop: e.afterStop, Sent: e.sent, Paused: e.paused,
+		Count: max(e.excuse.Count, 1), Ruling: e.ruling, Excuse: e.excuse, AfterStop: e.afterStop, Sent: e.sent, Delayed: e.delayed,
 	}
 	if line.Excuse.Name != "" {
 		line.Excuse.Seed = seed

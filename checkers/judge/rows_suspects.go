@@ -15,7 +15,7 @@ func (j *judge) addSuspect(s silence.Suspect) {
 	cited := j.citedBy(s.Finding)
 	j.entries = append(j.entries, &entry{
 		Finding: s.Finding, kind: s.Kind, process: s.Process, since: cited.earliest, at: cited.latest,
-		check: noCheck, innocent: s.Innocent, sent: s.Sent, paused: s.Paused,
+		check: noCheck, innocent: s.Innocent, sent: s.Sent, delayed: s.Delayed,
 	})
 }
 
@@ -37,6 +37,6 @@ func ExcuseFinishers(out *outcome.Outcome, withoutFaults []silence.Finish) {
 	returnsAnyway := row{name: "returns-anyway", when: "by a program that returns without faults too"}
 	returnsAnyway.takeBack(out, func(e recorded.Entry) bool {
 		exit := silence.Finish{Process: e.Process, At: e.At, Sent: e.Sent}
-		return reportsReturn(e) && slices.ContainsFunc(withoutFaults, func(f silence.Finish) bool { return f.Explains(exit, e.Paused) })
+		return reportsReturn(e) && slices.ContainsFunc(withoutFaults, func(f silence.Finish) bool { return f.Explains(exit, e.Delayed) })
 	})
 }

@@ -57,7 +57,7 @@ func returnsAfterErrors(x *held.Index) (all []Suspect) {
 		}
 		s := newSuspect(rule, returnsShape, d.declared.Client, d.declared.Seq, err.position, d.returned.Seq)
 		s.Headline, s.Innocent = returnsHeadline, returnsInnocent
-		s.Sent, s.Paused = sentBefore(x, d.returned), pausedBefore(x, d.returned)
+		s.Sent, s.Delayed = sentBefore(x, d.returned), delayedBefore(x, d.returned)
 		s.Message = fmt.Sprintf("%s returned at %s, before it was told to stop, and so gave up %s %s; at %s %s",
 			x.HostName(s.Process), d.returned.At, what, d.declared.Path, err.at, err.text)
 		s.Detail = "If the program is meant to end there, let it retract the declaration first.\n"
@@ -99,11 +99,11 @@ func sentBefore(x *held.Index, exit *history.Fact) (n int) {
 }
 
 // Explains reports whether a return in a run with faults may be this one, of the run without them. A program that has finished
-// has either done about as much work, or has run for as long. If it was paused just before, its time may have run out in that pause.
-func (f Finish) Explains(other Finish, paused time.Duration) bool {
+// has either done about as much work, or has run for as long. If it was delayed just before, its time may have run out meanwhile.
+func (f Finish) Explains(other Finish, delayed time.Duration) bool {
 	hasWorkedAsMuch := other.Sent >= f.Sent-f.Sent/10
 	later := other.At.Sub(f.At)
-	hasRunAsLong := -held.Reaction <= later && later <= held.Reaction+paused
+	hasRunAsLong := -held.Reaction <= later && later <= held.Reaction+delayed
 	return other.Process == f.Process && (hasWorkedAsMuch || hasRunAsLong)
 }
 
@@ -198,6 +198,8 @@ func failuresOf(x *held.Index, exit *history.Fact, within time.Duration, broad b
 			add(f.On.Seq, min(f.End(), exit.At), "it had been cut off")
 		case f.Is("pause") && dialsAfter(x, exit, f):
 			add(f.On.Seq, min(f.End(), exit.At), "it had lost its connection in a pause")
+		case f.Is("slowcpu"): // its own timeout fails a call before that reaches the network
+			add(f.On.Seq, min(f.End(), exit.At), "it had been slow, which can outlast a timeout of its own")
 		case f.Is("hold", "slowlink"):
 			if closing := closeDuring(x, exit, f); closing != nil {
 				add(closing.Call, closing.CallAt, "it had closed its session while it waited for a delayed reply")
@@ -224,11 +226,11 @@ func dialsAfter(x *held.Index, exit *history.Fact, pause held.Fault) bool {
 	})
 }
 
-// pausedBefore returns the length of the longest pause that ended shortly before a return.
-func pausedBefore(x *held.Index, exit *history.Fact) (longest time.Duration) {
+// delayedBefore returns the length of the longest pause or slowness that lasted until shortly before a return.
+func delayedBefore(x *held.Index, exit *history.Fact) (longest time.Duration) {
 	for _, f := range x.Faults() {
-		if f.Is("pause") && f.Hits(exit.Client) && f.End() <= exit.At && exit.At.Sub(f.End()) <= held.Recently {
-			longest = max(longest, f.End().Sub(f.On.At))
+		if end := min(f.End(), exit.At); f.Is("pause", "slowcpu") && f.Hits(exit.Client) && exit.At.Sub(end) <= held.Recently {
+			longest = max(longest, end.Sub(f.On.At))
 		}
 	}
 	return longest

@@ -21,7 +21,7 @@ type Suspect struct {
 	Process  int           // as in history.Op.Client; 0 if it is not known
 	Innocent string        // that reason; it follows "may only follow from"
 	Sent     int           // of a program that has returned: as in Finish
-	Paused   time.Duration // how long it was paused just before
+	Delayed  time.Duration // how long it was paused or slow just before
 }
 
 // Suspects returns those of a run that has reached its end, one for each signature. Checks are those of that run.

@@ -47,8 +47,8 @@ type Entry struct {
 	Error string `json:"error,omitempty"`
 	// Sent counts the requests of a program that has returned at an error, for a comparison with a run without faults.
 	Sent int `json:"sent,omitempty"`
-	// Paused is how long that program was paused just before it returned.
-	Paused time.Duration `json:"paused_ns,omitempty"`
+	// Delayed is how long that program was paused or slow just before it returned.
+	Delayed time.Duration `json:"delayed_ns,omitempty"`
 }
 
 // Balance sums up the ledgers of a hunt. Entries = Reported + Accepted + Excused, unless zoobreak has lost one.

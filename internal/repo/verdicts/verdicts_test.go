@@ -53,11 +53,11 @@ func TestVerdictsInTierB(t *testing.T) {
 	const panicsOnlyInAControlRun, relapsesWithoutFaults = "900338159", "60282523"
 	const quitsAtItsOwnTimeout, failsWhenAPeerLeaves, keepsALostChild = "70510082", "70510163", "844680608"
 	const hangsAfterAStaggeredStart, isKilledAsItQuits, quitsAfterAPause = "324129634", "136635796", "136633802"
-	const panicsOnlyInTheBaseline = "348745215"
+	const panicsOnlyInTheBaseline, quitsWhileSlow = "348745215", "348744984"
 	usual := strings.Join([]string{
 		"1..8", acquiresOnlyInFurtherRuns, failsOnlyInAControlRun, crashesAtAGoodbye, panicsOnlyInAControlRun, relapsesWithoutFaults,
 		quitsAtItsOwnTimeout, failsWhenAPeerLeaves, keepsALostChild, hangsAfterAStaggeredStart, isKilledAsItQuits,
-		quitsAfterAPause, panicsOnlyInTheBaseline,
+		quitsAfterAPause, panicsOnlyInTheBaseline, quitsWhileSlow,
 	}, ",")
 	inGo("B", allFaults).check(t, numbers(t, usual, 800))
 }
