@@ -46,6 +46,13 @@ func hasLifeline(pid string) bool {
 	})
 }
 
+// isAsleep reports whether a process has become the sleep command. Dash drops an interrupt that reaches its child between
+// vfork and exec, so the script that stands in for the go command can be interrupted only from then on.
+func isAsleep(pid string) bool {
+	name, _ := os.ReadFile("/proc/" + pid + "/comm") // it may have ended
+	return string(name) == "sleep\n"
+}
+
 // None of these commands would end by itself within the test's bound. The go command is a script with a child, as the real
 // one has a test binary.
 func TestNoProcessOutlivesZoobreak(t *testing.T) {
@@ -70,7 +77,8 @@ func TestNoProcessOutlivesZoobreak(t *testing.T) {
 				require.Eventually(t, func() bool {
 					pid := fmt.Sprint(c.Process.Pid)
 					below = descendants(pid)
-					return len(below) >= 3 && hasLifeline(pid)
+					runsScript := strings.HasPrefix(line, "test")
+					return len(below) >= 3 && hasLifeline(pid) && (!runsScript || slices.ContainsFunc(below, isAsleep))
 				}, bound, 10*time.Millisecond)
 				require.NoError(t, c.Process.Signal(signal))
 				require.Eventually(t, func() bool { return !slices.ContainsFunc(below, isAlive) }, bound, 10*time.Millisecond)
