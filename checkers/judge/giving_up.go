@@ -79,7 +79,7 @@ func (j *judge) mayGiveUp() bool { return len(j.run.Faults) > 0 && j.ZooKeeper }
 
 func (j *judge) excuseOf(e *entry) excuse {
 	if e.failure == nil {
-		return j.bestOf(func(q quitter) proof { return j.waitedFor(e, q) })
+		return cmp.Or(j.bestOf(func(q quitter) proof { return j.waitedFor(e, q) }), j.leftWithLastUpdate(e))
 	}
 	x := j.ownExcuse(*e.failure)
 	if x.proof == none && !e.failure.invariant {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/habits"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
@@ -90,6 +91,25 @@ func (j *judge) judgeExit(exit *history.Fact) excuse {
 		e.proof = unclear
 	}
 	return e
+}
+
+// leftWithLastUpdate judges the habit of a process that exits as soon as a long outage lets an update through. Its library has
+// held that request back, so it may be a farewell, such as a status of "stopped". It may also be all that others have waited
+// for, so such a process is no quitter, and excuses nobody else.
+func (j *judge) leftWithLastUpdate(e *entry) excuse {
+	exit := held.Last(j.citedBy(e.Finding).facts, isExit)
+	if e.Rule != habits.Rule || exit == nil {
+		return excuse{}
+	}
+	t := j.troubleOf(exit.Client, exit.At)
+	if t == nil || t.fault.Late || !slices.ContainsFunc(t.work, isUpdate) || exit.At.Sub(t.back) > shutdownTime {
+		return excuse{}
+	}
+	x := excuse{proof: unclear, process: exit.Client, at: exit.At, fault: t.fault}
+	if t.work[len(t.work)-1].CallAt.Sub(t.back) > held.Prompt || j.goesOn(quitter{excuse: x}) {
+		return excuse{}
+	}
+	return x
 }
 
 // wasBusy reports whether a process had made no call by an instant, or had not paused for much longer than between its calls.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/checkers/habits"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
@@ -161,6 +162,18 @@ func TestAnExitExcusesNothingUnlessACallHasFailed(t *testing.T) {
 	require.Equal(t, "gave up", s.verdict(s.stalls("/a")))
 	s = newStory().at(15).exits()
 	require.Equal(t, "finding", s.verdict(s.stalls("/a")))
+}
+
+func TestALastUpdateThatWaitedForTheReconnectExcusesOnlyItsOwnHabits(t *testing.T) {
+	habit := func(s *story) string {
+		exit := s.log.Facts[len(s.log.Facts)-1].Seq
+		return s.verdict(outcome.Finding{Rule: habits.Rule, Evidence: []uint64{exit}})
+	}
+	require.Equal(t, "unclear", habit(newStory().loses().works().exits()))
+	require.Equal(t, "finding", habit(newStory().loses().works().sends(1, "setData", "/a", history.OK).exits()), "it has carried on")
+	require.Equal(t, "finding", habit(newStory().loses().works().at(80).exits()), "it has stayed")
+	s := newStory().loses().works().exits()
+	require.Equal(t, "finding", s.verdict(s.stalls("/a")), "the other process has missed the update")
 }
 
 func TestAProcessThatRunsAgainHasNotGivenUp(t *testing.T) {

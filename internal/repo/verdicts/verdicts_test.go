@@ -69,10 +69,10 @@ func TestVerdictsOfGoProcesses(t *testing.T) {
 
 func TestVerdictsOfTheCommand(t *testing.T) {
 	slowtest.EndToEnd(t)
-	const failsLikeItsThread, endsBeforeItsFault = "206209713", "235941719"
+	const failsLikeItsThread, endsBeforeItsFault, leavesWithAGoodbye = "206209713", "235941719", "567260987"
 	f := withProcesses(prepareCommand, Killed, ExitCode)
 	f.hasExitCodes = true
-	f.check(t, numbers(t, "1,"+failsLikeItsThread+","+endsBeforeItsFault, 40))
+	f.check(t, numbers(t, "1,"+failsLikeItsThread+","+endsBeforeItsFault+","+leavesWithAGoodbye, 40))
 }
 
 func TestVerdictsInPytest(t *testing.T) {
