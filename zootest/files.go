@@ -77,10 +77,14 @@ func savedPlans(test string) []string {
 // the tests that have other build tags; where it runs without its source, nothing is known.
 func gone(test string) bool {
 	function, _, _ := strings.Cut(test, "/")
-	declared := regexp.MustCompile(`(?m)^[ \t]*func\s+` + regexp.QuoteMeta(function) + `\s*\(`)
+	return !mayBeInSources(regexp.MustCompile(`(?m)^[ \t]*func\s+` + regexp.QuoteMeta(function) + `\s*\(`))
+}
+
+// mayBeInSources is false only if the package's tests can be read, and none of them has a match.
+func mayBeInSources(pattern *regexp.Regexp) bool {
 	sources, _ := filepath.Glob(filepath.Join(strings.TrimSuffix(inPackage(kept), kept), "*_test.go"))
-	return len(sources) > 0 && !slices.ContainsFunc(sources, func(file string) bool {
+	return len(sources) == 0 || slices.ContainsFunc(sources, func(file string) bool {
 		source, err := os.ReadFile(file)
-		return err != nil || declared.Match(source)
+		return err != nil || pattern.Match(source)
 	})
 }

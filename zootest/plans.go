@@ -98,10 +98,13 @@ func (h *goTest) runnable() (files []string) {
 // warnedOfStrays keeps each test of a package from repeating the same warnings.
 var warnedOfStrays sync.Once
 
+const orphanMessage = `zootest: %s is a plan of %s, and this package has no such test that hunts: write the test's name as its "scenario", or remove the file`
+
 // refuseOrphans fails this test for a saved plan that has none to fail: else renaming a test would end its regression tests
 // unnoticed. Other files that no test runs get a warning.
 func (h *goTest) refuseOrphans() {
 	h.t.Helper()
+	planSeekers.Store(h.t.Name(), true)
 	strays := regression.Strays(inPackage(kept))
 	for _, file := range keptPlans() {
 		r, err := hunt.LoadRepro(file)
@@ -111,11 +114,15 @@ func (h *goTest) refuseOrphans() {
 			h.t.Fatalf("zootest: %s", printable.Line(err.Error()))
 		case err != nil && gone(namedFor):
 			strays = append(strays, regression.Warning(warnings.PlanUntested, filepath.Base(file), "no test runs %v", err))
-		case err != nil || !gone(r.Plan.Scenario):
+		case err != nil:
+		case !gone(r.Plan.Scenario):
+			if filepath.Ext(file) == ".json" {
+				h.awaitOwner(file, r.Plan.Scenario)
+			}
 		case filepath.Ext(file) != ".json": // earlier releases ignored the directory of a finding
 			strays = append(strays, regression.Warning(warnings.PlanUntested, filepath.Base(file), "no test runs %s, a plan of %s", file, r.Plan.Scenario))
 		default:
-			h.t.Fatalf(`zootest: %s is a plan of %s, and this package has no such test: write the test's name as its "scenario", or remove the file`, printable.Line(file), printable.Line(r.Plan.Scenario))
+			h.t.Fatalf(orphanMessage, printable.Line(file), printable.Line(r.Plan.Scenario))
 		}
 	}
 	warnedOfStrays.Do(func() { h.warn(strays...) })

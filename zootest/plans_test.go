@@ -1,8 +1,10 @@
 package zootest
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -83,4 +85,35 @@ func TestFilesAmongThePlansThatNoTestRuns(t *testing.T) {
 	passed, output = victim(t, dir, "^Fine$")
 	require.False(t, passed)
 	require.Contains(t, output, "dump.json: it has more than 1024 MiB")
+}
+
+func init() {
+	victims = append(victims, testing.InternalTest{Name: "Table", F: func(t *testing.T) {
+		t.Run("first case", func(t *testing.T) {
+			Hunt(t, small, idles, NoFaults(), Accept("run-undecided", "only its plans matter"))
+		})
+		t.Run(fmt.Sprint("size=", 2), func(t *testing.T) { t.Skip() })
+	}})
+}
+
+func TestAPlanOfASubtestThatIsGone(t *testing.T) {
+	const spelledOut, computed = `func Table() { "first case"; "only on Tuesdays" }`, `func Table() {}`
+	for _, c := range []struct {
+		owner, source string
+		passes        bool
+	}{
+		{"Table/old", spelledOut, false},
+		{"Table", spelledOut, false},
+		{"Table/first_case/inner", spelledOut, false},
+		{"Table/size=2", spelledOut, true},
+		{"Table/size=2/inner", spelledOut, true},
+		{"Table/only_on_Tuesdays", spelledOut, true},
+		{"Table/size=3", computed, true},
+	} {
+		dir := keeping(t, "a.json", calm(c.owner))
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "a_test.go"), []byte(c.source), 0o666))
+		passed, output := victim(t, dir, "^Table$/first", "-zoobreak.seeds=1..1")
+		require.Equal(t, c.passes, passed, "%s\n%s", c.owner, output)
+		require.Equal(t, !c.passes, strings.Contains(output, "a.json is a plan of "+c.owner+", and this package has no such test"), output)
+	}
 }
