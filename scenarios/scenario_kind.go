@@ -78,6 +78,9 @@ func (s *Scenario) HasGuests() bool { return len(s.systemKind().guests) > 0 }
 // HasInProcessGuests reports whether a guest is a Go function. Only such a scenario depends on the tier of the build.
 func (s *Scenario) HasInProcessGuests() bool { return s.systemKind().guests.HasInProcess() }
 
+// HasRealProcesses reports whether a client, a server or the probe is one.
+func (s *Scenario) HasRealProcesses() bool { return s.systemKind().commands }
+
 // Exact reports whether equal plans give equal digests. With in-process guests that needs a build for tier B.
 func (s *Scenario) Exact() bool { return s.systemKind().guests.Exact() }
 

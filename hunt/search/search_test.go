@@ -298,7 +298,7 @@ func TestASweepOfGuestsTriesImagesOnlyWhereTheyDiffer(t *testing.T) {
 	reached := []Reached{{1, fault.OnDiskCall, 20}, {1, fault.OnNetWrite, 5}, {1, fault.OnSyncPoint, 1000}, {2, fault.OnNetWrite, 7}}
 	w := newSweep(Try{Scenario: s, Plan: s.Draw(1)}, Seen{Reached: reached}, nil)
 	require.Equal(t, 16*32+4*4+5*4+200+7, w.progress.Crashes)
-	w.crash(s, 0)
+	require.False(t, w.crash(s, 0).Knobs.UnorderedAppends, "it is for real processes, and others get a note about it")
 	require.Equal(t, "incomplete: 1 of 232 crash points, and 1 of 755 crashes with their disk images", w.progress.String())
 }
 

@@ -182,7 +182,7 @@ func (w *sweep) crash(s *scenarios.Scenario, key rng.Key) *scenarios.Plan {
 	c := w.points[next.point].crash(s, next.image, key)
 	p := *w.plan
 	p.Faults, p.DiskImage = inOrder(append([]fault.Clause{c}, p.Faults...)), next.image
-	p.Knobs.UnorderedAppends = p.GuestServers // a sweep samples all crash states that the scenario allows
+	p.Knobs.UnorderedAppends = p.GuestServers && s.HasRealProcesses() // a sweep samples all crash states that the scenario allows
 	return &p
 }
 
