@@ -10,8 +10,9 @@ import (
 	"github.com/zoobreak/zoobreak/history/warnings"
 )
 
-// UnsharedLocks returns those warnings, for a run that has been judged.
-func UnsharedLocks(log *history.Log, findings []outcome.Finding) []history.Warning {
+// UnsharedLocks returns those warnings, for a run that has been judged. Clients that have used a volume can share
+// a lock without any connection.
+func UnsharedLocks(log *history.Log, findings []outcome.Finding, usedVolume bool) []history.Warning {
 	if names := privateLockNames(log); len(names) > 1 {
 		return []history.Warning{{
 			Kind: warnings.InputSuspect, Subject: "names",
@@ -19,7 +20,8 @@ func UnsharedLocks(log *history.Log, findings []outcome.Finding) []history.Warni
 			Remedy:  "declare the name of the lock, which is the same in all clients, and not that of the client",
 		}}
 	}
-	if slices.ContainsFunc(findings, func(f outcome.Finding) bool { return f.Rule == "ME-belief" && overlapInIsolation(log, f.Evidence) }) {
+	isIsolated := func(f outcome.Finding) bool { return f.Rule == "ME-belief" && overlapInIsolation(log, f.Evidence) }
+	if !usedVolume && slices.ContainsFunc(findings, isIsolated) {
 		return []history.Warning{{
 			Kind: warnings.InputSuspect, Subject: "hosts",
 			Message: "two clients got the lock at their first attempt, before any process had made a connection, so each may have locked something of its own",

@@ -183,11 +183,16 @@ while sleep 0.1; do
   flock 9; echo "zoobreak: acquired $2"
   sleep 0.1
   echo "zoobreak: releasing"; flock -u 9; echo "zoobreak: released"
+done`, "racy.sh": `while sleep 0.5; do
+  [ -e $1 ] && continue
+  touch $1; echo "zoobreak: acquired"; sleep 0.1
+  echo "zoobreak: releasing"; rm -f $1; echo "zoobreak: released"
 done`}
 	const workers = "duration: 2s\n" + noFaults + "roles:\n- name: worker\n  count: 2\n  volumes: [/shared]\n  command: sh lock.sh "
 	assertRuns(t, files, []fileCase{
 		{workers + "/shared/lock jobs", 0, ""},
 		{workers + "/tmp/lock jobs", 1, "each may have locked something of its own"},
+		{strings.Replace(workers, "lock.sh", "racy.sh", 1) + "/shared/lock", 1, ""},
 		{workers + "/tmp/lock $(hostname)", 0, "mutual exclusion is not checked"},
 	})
 }

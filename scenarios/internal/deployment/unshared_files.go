@@ -2,6 +2,7 @@ package deployment
 
 import (
 	"fmt"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -20,6 +21,16 @@ var (
 func looksShared(file string) bool {
 	dir, name := path.Split(file)
 	return !privateDir.MatchString(dir) && !privateName.MatchString(name)
+}
+
+// usedVolume reports whether a process has created anything in a volume.
+func (d *Deployment) usedVolume() bool {
+	for _, name := range slices.Sorted(maps.Keys(d.volumes)) {
+		if d.volumes[name].WasUsed() {
+			return true
+		}
+	}
+	return false
 }
 
 // unsharedFiles warns of the first file that several clients have written under one path.

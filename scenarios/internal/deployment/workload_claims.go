@@ -209,7 +209,7 @@ func (d *Deployment) WarnOfLikelyMistakes(log *history.Log, out *outcome.Outcome
 		all = append(all, failingSwaps(log)...)
 	}
 	if d.scenario.Kinds.HasRealProcesses() {
-		all = append(all, runchecks.UnsharedLocks(log, out.Findings())...)
+		all = append(all, runchecks.UnsharedLocks(log, out.Findings(), d.usedVolume())...)
 	}
 	if out.Verdict != outcome.Fail {
 		all = slices.Concat(all, d.unsyncedRenames(), d.unsharedFiles())

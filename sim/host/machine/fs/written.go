@@ -15,6 +15,9 @@ func (d *Disk) WrittenFile() (path string, synced bool) {
 	return path, synced
 }
 
+// WasUsed reports whether a file or a directory has been created in the root, even one that is gone again.
+func (d *Disk) WasUsed() bool { return d.inodes > d.root.number }
+
 // WrittenFiles returns the paths of all files that have data and are no lock files. Those of the disk's own root are relative.
 func (d *Disk) WrittenFiles() (paths []string) {
 	d.eachFile(func(p string, n *node) {
