@@ -71,6 +71,8 @@ func (s *saved) replayWithNeighbors(c *cobra.Command, path string, flags replayF
 	}
 	s.adopt(c, x.Replayed)
 	if x.Plan != r.Plan && s.record != nil { // a neighbor may show the failure under another signature
+		_, showsSaved := x.Outcome.Find(s.record.Finding.Signature)
+		s.otherRule = !showsSaved && s.record.Finding.Rule != "" && s.record.Finding.Rule != x.Finding.Rule
 		s.record.Finding.Signature = x.Finding.Signature
 	}
 	return x.Classified, x.Evidence, nil

@@ -72,6 +72,8 @@ type saved struct {
 	scenario *scenarios.Scenario
 	test     *usertest.Test // that the scenario stands for; nil: none
 	pool     *worker.Pool
+	// otherRule says that the run which is shown is a neighbor, and breaks another rule than the saved one.
+	otherRule bool
 }
 
 func openSaved(c *cobra.Command, path string, workers int) (s saved, err error) {
@@ -235,6 +237,9 @@ func (s saved) show(c *cobra.Command, path string, o *outcome.Outcome, out strin
 		return nil
 	case !shown:
 		return nil
+	case s.otherRule:
+		found.FindCause(s.pool)
+		printable.Fprintf(w, "\nnot the saved finding of %s, but another:", s.record.Finding.Rule)
 	case s.record != nil:
 		found.TakeLines(filepath.Dir(hunt.PlanPath(path)), s.record)
 		found.FindCause(s.pool)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
 	"time"
 
@@ -99,4 +100,31 @@ func TestAReplayFailsAThrowingTaskOnlyIfItNeedsTheFaults(t *testing.T) {
 	r = l.zoobreak("replay", plan, "--no-neighbors", "--no-ensemble", "--clients=1", "--finish")
 	require.NotEqual(t, 1, r.code, r.out+r.err)
 	require.Contains(t, r.out+r.err, "is violated, also without faults")
+}
+
+func TestANeighborThatBreaksAnotherRuleReproducesNothing(t *testing.T) {
+	slowtest.EndToEnd(t)
+	// The program notes when it wakes up from a pause. Only the neighbors of a plan wake it at another time.
+	const app = `for i in $(seq 8); do
+		before=$(date +%s); sleep 1
+		if [ $(($(date +%s) - before)) -gt 1 ]; then woke=$(date +%s.%1N); . ./late.sh; fi
+	done; sleep 999`
+	dir, zoobreak := programsIn(t, map[string]string{
+		"s.yaml": "{roles: [{name: app, command: sh app.sh}], faults: {kinds: [pause]}, duration: 10s}",
+		"app.sh": app, "late.sh": `echo "woke at $woke"; exit 3`,
+	})
+	r := replayWithFaults(t, dir, zoobreak, `[{"kind": "pause", "who": "client 1", "at": "2500ms", "for": "3s"}]`)("--out", "found")
+	findings, _ := filepath.Glob(filepath.Join(dir, "found", "*", "plan.json"))
+	require.Len(t, findings, 1, r.out+r.err)
+	r = zoobreak("replay", filepath.Dir(findings[0]), "--", "s.yaml")
+	require.Contains(t, r.out, "\nreproduced:")
+	woke := regexp.MustCompile(`woke at ([0-9.]+)`).FindStringSubmatch(r.out)
+	require.NotNil(t, woke, r.out)
+
+	late := "[ $woke = " + woke[1] + ` ] || echo "zoobreak: unreachable another time"`
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "late.sh"), []byte(late), 0o666))
+	r = zoobreak("replay", filepath.Dir(findings[0]), "--", "s.yaml")
+	require.Equal(t, 1, r.code, r.out+r.err)
+	require.Contains(t, r.out, "not the saved finding of process-crash, but another:", r.err)
+	require.NotContains(t, r.out, "\nreproduced:")
 }
