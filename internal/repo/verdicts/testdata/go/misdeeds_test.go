@@ -33,6 +33,13 @@ var (
 // its goroutines can be freed, and nothing that it does then would have happened in production.
 type lives [8]atomic.Int32
 
+// endAll is for a panic, which ends the run. The other puppets then run on as killed ones do.
+func (l *lives) endAll() {
+	for i := range l {
+		l[i].Add(1)
+	}
+}
+
 // report uses raw calls, because package os is simulated in tier B.
 func (c *puppet) report(event string) {
 	if shared(c.p, &ownLives)[c.p.Index()].Load() != c.life {

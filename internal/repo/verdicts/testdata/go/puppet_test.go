@@ -158,6 +158,7 @@ func (c *puppet) failed(err error) {
 	case verdicts.Reports:
 		c.t.Error(err)
 	case verdicts.Crashes:
+		shared(c.p, &ownLives).endAll()
 		panic(err)
 	}
 }
