@@ -1,7 +1,6 @@
 package zootest
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -92,7 +91,8 @@ func init() {
 		t.Run("first case", func(t *testing.T) {
 			Hunt(t, small, idles, NoFaults(), Accept("run-undecided", "only its plans matter"))
 		})
-		t.Run(fmt.Sprint("size=", 2), func(t *testing.T) { t.Skip() })
+		t.Run("skipped", func(t *testing.T) { t.Skip("its plans must still count as having a test") })
+		t.Run("filtered", func(t *testing.T) { t.Error("the flag leaves it out") })
 	}})
 }
 
@@ -105,14 +105,17 @@ func TestAPlanOfASubtestThatIsGone(t *testing.T) {
 		{"Table/old", spelledOut, false},
 		{"Table", spelledOut, false},
 		{"Table/first_case/inner", spelledOut, false},
-		{"Table/size=2", spelledOut, true},
-		{"Table/size=2/inner", spelledOut, true},
+		{"Table/skipped", spelledOut, true},
+		{"Table/skipped/inner", spelledOut, true},
+		{"Table/filtered", spelledOut, true},
+		{"Table/filtered/inner", spelledOut, true},
 		{"Table/only_on_Tuesdays", spelledOut, true},
 		{"Table/size=3", computed, true},
 	} {
 		dir := keeping(t, "a.json", calm(c.owner))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "a_test.go"), []byte(c.source), 0o666))
-		passed, output := victim(t, dir, "^Table$/first", "-zoobreak.seeds=1..1")
+		passed, output := victim(t, dir, "^Table$/(first|skipped)", "-zoobreak.seeds=1..1")
+		require.Contains(t, output, "--- SKIP: Table/skipped")
 		require.Equal(t, c.passes, passed, "%s\n%s", c.owner, output)
 		require.Equal(t, !c.passes, strings.Contains(output, "a.json is a plan of "+c.owner+", and this package has no such test"), output)
 	}
