@@ -93,8 +93,8 @@ func (j *judge) judgeExit(exit *history.Fact) excuse {
 	return e
 }
 
-// leftWithLastUpdate judges the habit of a process that exits as soon as a long outage lets an update through. Its library has
-// held that request back, so it may be a farewell, such as a status of "stopped". It may also be all that others have waited
+// leftWithLastUpdate judges the habit of a process that exits as soon as a long outage lets an update through. Its library may
+// have held that request back, so it may be a farewell, such as a status of "stopped". It may also be all that others have waited
 // for, so such a process is no quitter, and excuses nobody else.
 func (j *judge) leftWithLastUpdate(e *entry) excuse {
 	exit := held.Last(j.citedBy(e.Finding).facts, isExit)
