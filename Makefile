@@ -62,7 +62,7 @@ BENCH_PACKAGES = $(shell go list -f '{{range .TestGoFiles}}{{$$.Dir}}/{{.}} {{en
 	sed 's|$(CURDIR)/|./|g' | xargs grep -l '^func Benchmark' | xargs -r -n 1 dirname | sort -u)
 
 # The commit that make last-release compares with.
-LAST_RELEASE = d2205fc6
+LAST_RELEASE = 2e644c9e
 
 # The Go releases that make overlay tries: one of each that tier B supports.
 RELEASE = $(shell cat sim/exact/overlay/releases.txt)

@@ -30,7 +30,7 @@ func projectsPass(t *testing.T, name, path string) {
 		dir := r.copyOfSample(t, name)
 		require.NoError(t, os.Symlink(currentTree, filepath.Join(dir, "..", "zoobreak")))
 		require.NoError(t, execute(dir, "bash", "prepare"))
-		command := offline("env", "PATH="+filepath.Dir(binary)+":"+path, "bash", "run")
+		command := offline(r.script(filepath.Dir(binary)+":"+path, "run")...)
 		require.NoError(t, execute(dir, command[0], command[1:]...))
 	}
 }

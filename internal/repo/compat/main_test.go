@@ -26,6 +26,8 @@ type release struct {
 	pytest bool
 	// libraries says that it has sample projects for the Java and Python libraries.
 	libraries bool
+	// strongSeeds says that its hunts had strong seeds by default, so its samples run with no setting.
+	strongSeeds bool
 	// accepts is a true finding of today's checks in its sample program, which the changelog tells such a test to accept.
 	accepts string
 	// hunts has, for each rule that its sample programs break, the files of those programs.
@@ -63,6 +65,23 @@ var releases = []*release{
 	{commit: "d2205fc6", samples: "d2205fc6", processes: true, libraries: true, hunts: map[string][]string{
 		"assert-always": {"seat.yaml"}, "habit-stopped": {"lister.yaml"}, "set-lost": {"redis.yaml"},
 	}},
+	{commit: "2e644c9e", samples: "2e644c9e", processes: true, libraries: true, strongSeeds: true, hunts: map[string][]string{
+		"final-check": {"service.yaml"}, "process-hang": {"drain.yaml"}, "registered-once": {"adopt.py"},
+	}},
+}
+
+// shortSeeds is the variable with which a test leaves out the faults of strong seeds.
+const shortSeeds = "ZOOBREAK_WITHOUT=thorough,kills,pauses"
+
+// env has the variables with which the changelog tells the programs of this release to run.
+func (r *release) env() (variables []string) {
+	if !r.strongSeeds {
+		variables = append(variables, shortSeeds)
+	}
+	if r.accepts != "" {
+		variables = append(variables, "ZOOBREAK_ACCEPT="+r.accepts)
+	}
+	return variables
 }
 
 // forEachRelease runs a parallel subtest for each.
@@ -85,7 +104,6 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	os.Setenv("ZOOBREAK_WITHOUT", "thorough,kills,pauses") // the step that the changelog gives for the former faults
 	flag.Parse()
 	scratch, err := os.MkdirTemp("", "compat")
 	if err == nil {

@@ -50,6 +50,7 @@ func huntsFindTheirBugs(t *testing.T, r *release) {
 				target = []string{"--", "python3", file}
 			}
 			z := withProcesses(t, r.copyOfSample(t, "programs"))
+			z.env = r.env()
 			hunt := z.run(append([]string{"hunt", "--shrink", "0", "--out", "out"}, target...)...)
 			require.Equal(t, 1, hunt.code, "%s: %s", file, hunt.stderr)
 			found, err := filepath.Glob(filepath.Join(z.dir, "out", "*-"+rule+"-*"))

@@ -112,7 +112,7 @@ func (c workingCopy) replay(findings string, want verdict) output {
 func (c workingCopy) expect(want verdict, args ...string) output {
 	c.t.Helper()
 	path := strings.TrimPrefix(strings.ReplaceAll(c.Path, "$PWD", c.top)+":/usr/bin:"+os.Getenv("PATH"), ":")
-	z := cli{t: c.t, path: "env", dir: filepath.Join(c.top, c.Dir), offline: true, env: []string{"XDG_CACHE_HOME=" + c.cache}}
+	z := cli{t: c.t, path: "env", dir: filepath.Join(c.top, c.Dir), offline: true, env: []string{"XDG_CACHE_HOME=" + c.cache, shortSeeds}}
 	out := z.run(append([]string{"PATH=" + path, binary}, args...)...)
 	require.Equal(c.t, map[verdict]int{pass: 0, fail: 1}[want], out.code, "%s\n%s%s", c.About, out.stdout, out.stderr)
 	if want == fail {

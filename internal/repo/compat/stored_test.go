@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -131,7 +132,7 @@ func TestProgramWrittenAgainstTheReleasePasses(t *testing.T) { forEachRelease(t,
 func programPasses(t *testing.T, r *release) {
 	dir := r.copyOfSample(t, "program")
 	if r.pytest {
-		pytestPasses(t, dir)
+		pytestPasses(t, r, dir)
 		return
 	}
 	require.NoError(t, execute(dir, "go", "mod", "edit", "-replace", modulePath+"="+currentTree))
@@ -139,10 +140,7 @@ func programPasses(t *testing.T, r *release) {
 	if os.Getenv("LONG_TESTS") == "" { // go tool ignores the compiler flags in GOFLAGS, so it would compile the same tool again
 		require.NoError(t, execute(dir, "sed", "-i.orig", "s/go tool zoobreak/go run tool/", "cmd"))
 	}
-	command := []string{"bash", "cmd"}
-	if r.accepts != "" {
-		command = []string{"env", "ZOOBREAK_ACCEPT=" + r.accepts, "bash", "cmd"}
-	}
+	command := r.script(os.Getenv("PATH"), "cmd")
 	if r.processes {
 		needProcesses(t)
 		command = offline(command...)
@@ -150,12 +148,17 @@ func programPasses(t *testing.T, r *release) {
 	require.NoError(t, execute(dir, command[0], command[1:]...))
 }
 
+// script returns the command that runs a script of the release's samples.
+func (r *release) script(path, name string) []string {
+	return slices.Concat([]string{"env", "PATH=" + path}, r.env(), []string{"bash", name})
+}
+
 // pytestPasses runs a suite with this checkout's Python package and command, as the wheel would install them.
-func pytestPasses(t *testing.T, dir string) {
+func pytestPasses(t *testing.T, r *release, dir string) {
 	need(t, "python3-pytest and python3-kazoo", `/usr/bin/python3 -c "import pytest, kazoo"`)
 	// The simulated pytest gets none of our variables, so it must find the plugin in the suite's folder.
 	require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join(currentTree, "cmd/zoobreak/packages/python"))))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "conftest.py"), []byte(`pytest_plugins = ["zoobreak.pytest_plugin"]`), 0o666))
-	command := offline("env", "PATH="+filepath.Dir(binary)+":"+os.Getenv("PATH"), "bash", "cmd")
+	command := offline(r.script(filepath.Dir(binary)+":"+os.Getenv("PATH"), "cmd")...)
 	require.NoError(t, execute(dir, command[0], command[1:]...))
 }
