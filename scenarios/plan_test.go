@@ -41,7 +41,7 @@ func span(t *rapid.T, most time.Duration, name string) clock.Span {
 
 // anyClause draws a fault that a plan of three servers and three clients may have.
 func anyClause(t *rapid.T, until time.Duration) fault.Clause {
-	k := rapid.SampledFrom(fault.Kinds()).Draw(t, "kind")
+	k := rapid.SampledFrom(fault.General()).Draw(t, "kind")
 	targets := []fault.Who{}
 	if k.Can&fault.AServer != 0 {
 		targets = append(targets, fault.Server(1), fault.Server(3), fault.Leader(), fault.Follower())

@@ -22,7 +22,7 @@ import (
 // that mean something to a checker: every built-in kind, and the words of a clause.
 var oneFaultManyNames = func() (all []fault.Kind) {
 	words := []string{"neutral", "clock", "client", "stage", "synced", "looking"}
-	for _, k := range fault.Kinds() {
+	for _, k := range fault.General() {
 		words = append(words, string(k.Kind))
 	}
 	for _, word := range words {

@@ -50,7 +50,7 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.
 func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	s, p := set.scenario, set.plan
 	run.Seed, run.Strict, run.KnownDefects = p.Seed, s.Settings.Strict, s.Settings.KnownDefects
-	run.Checkers, run.NeedData = set.All(), set.needData
+	run.Checkers, run.NeedData, run.Expected = set.All(), set.needData, s.Expected
 	run.Faults, run.InGo = set.harshFaults(log), !set.kind.commands || s.HasGoProcesses()
 	run.Tests, run.StatesOutage = set.testClients(), s.Settings.LongestOutage > 0
 	run.Beyond, run.Lasting = p.Beyond, len(p.Lasting) > 0
@@ -60,9 +60,6 @@ func (set *CheckerSet) describeRun(log *history.Log, run *judge.Run) {
 	run.ReusedVersion, run.NarrowWindow = set.byReusedVersion(log), set.byNarrowWindow()
 	for _, c := range set.own {
 		run.Custom = append(run.Custom, c.Name())
-	}
-	if _, hasLongCut := p.longestCut(); !hasLongCut { // released tests expect what the other faults find
-		run.Expected = s.Expected
 	}
 }
 

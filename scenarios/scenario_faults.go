@@ -61,6 +61,10 @@ func (s *Scenario) Without(kinds ...fault.Kind) {
 	s.excluded = slices.Concat(s.excluded, kinds)
 }
 
+// PauseGuests pauses guests now and then, as a garbage collection or a busy machine does, mostly just after they have acquired
+// a lock. A Go function can be paused in tier B only.
+func (s *Scenario) PauseGuests() { s.AddStory(patterns.Pauses(s.Faults)) }
+
 // KillGuests kills and restarts guests, mostly just after they have acquired a lock or sent a write. A Go function can be
 // killed in tier B only.
 func (s *Scenario) KillGuests() {

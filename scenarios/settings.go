@@ -49,7 +49,7 @@ func (s *Scenario) addMode(mode settings.Mode) {
 	s.Faults.Kinds = append(slices.Clip(s.Faults.Kinds), mode.Kinds...)
 	switch mode.Name {
 	case settings.Pauses:
-		s.AddStory(patterns.Pauses(s.Faults))
+		s.PauseGuests()
 	case settings.Kills:
 		s.KillGuests()
 	case settings.Clocks:

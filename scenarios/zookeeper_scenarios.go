@@ -80,7 +80,7 @@ func amount(n int, what string) string {
 
 // everyKind is the whole menu: this service must survive all of it.
 func everyKind() (kinds []fault.Kind) {
-	for _, i := range fault.Kinds() {
+	for _, i := range fault.General() {
 		kinds = append(kinds, i.Kind)
 	}
 	return kinds

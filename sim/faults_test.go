@@ -133,7 +133,7 @@ func TestEveryFaultDoesWhatItSays(t *testing.T) {
 	}
 	covered[fault.Scatter] = true // see TestScatterCutsAThird
 	covered[fault.Refuse] = true  // see TestAHostRefusesWhoeverDials
-	for _, i := range fault.Kinds() {
+	for _, i := range fault.General() {
 		require.True(t, covered[i.Kind], "%s has no test", i.Kind)
 	}
 }
@@ -234,7 +234,7 @@ func TestFaultsThatFindNobodyDoNotFire(t *testing.T) {
 
 // What needs a process of ours finds none on the machine of a guest.
 func TestAGuestsMachineHasNoProcessOfOurs(t *testing.T) {
-	for _, i := range fault.Kinds() {
+	for _, i := range fault.General() {
 		if i.Can&fault.Own == 0 {
 			continue
 		}

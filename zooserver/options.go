@@ -59,9 +59,6 @@ func Import(dataDir, dataLogDir string) Option {
 // Log takes what the servers have to say. Without it nobody does.
 func Log(l *slog.Logger) Option { return Configure(func(c *server.Config) { c.Log = l }) }
 
-// FailUnfired states the default: a test fails if it has asked for a fault that never fired, and has not withdrawn it.
-func FailUnfired() Option { return func(*settings) {} }
-
 // Configure changes the configuration of each server before it starts, for what has no option
 // of its own.
 func Configure(change func(*server.Config)) Option {

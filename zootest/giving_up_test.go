@@ -63,7 +63,7 @@ func TestOnlyALongOrLateFaultLetsAProgramGiveUp(t *testing.T) {
 	}
 	require.NoError(t, scenarios.Apply(s, settings.Resolved{Settings: settings.Settings{Expect: "guest-panic"}}))
 	require.NotEmpty(t, underDrawn(t, s, scenarios.Engine, "any", "at 15s for 5s cut client 1").Findings(), "the test expects it")
-	require.Empty(t, underDrawn(t, s, scenarios.Engine, "long-cut", "at 3s for 30s cut client 1").Findings())
+	require.NotEmpty(t, underDrawn(t, s, scenarios.Engine, "long-cut", "at 3s for 30s cut client 1").Findings(), "after any fault")
 }
 
 // loadFor tries for a time to submit eight tasks. Then it ends, or stays idle.

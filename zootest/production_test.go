@@ -214,7 +214,7 @@ func TestOptInFaultsOnlyAddToAPlan(t *testing.T) {
 			optedIn[c.Kind] = true
 		}
 	}
-	for _, k := range fault.Optional() {
+	for _, k := range slices.DeleteFunc(slices.Clone(fault.Kinds()), func(i fault.Info) bool { return !i.Kind.IsOptional() }) {
 		if k.Kind == fault.QuietEnd || k.Kind == fault.SlowThread || k.Kind == fault.LostReply || k.Kind == fault.Stop || k.Kind.IsGraceful() { // those need a second run, or tier B
 			continue
 		}

@@ -157,7 +157,7 @@ func listBugs() (items []item) {
 }
 
 func listFaults() (items []item) {
-	for _, k := range slices.Concat(fault.Kinds(), fault.Optional()) {
+	for _, k := range fault.Kinds() {
 		items = append(items, item{Name: string(k.Kind), Summary: k.Summary})
 	}
 	return items

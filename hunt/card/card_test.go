@@ -108,10 +108,10 @@ func TestATallyIsData(t *testing.T) {
 
 // Every kind of fault has a class: one that is forgotten would count as nothing.
 func TestEveryFaultHasAClass(t *testing.T) {
-	for _, k := range fault.Kinds() {
+	for _, k := range fault.General() {
 		require.NotZero(t, kinds[k.Kind], k.Kind)
 	}
-	require.Len(t, kinds, len(fault.Kinds()))
+	require.Len(t, kinds, len(fault.General()))
 }
 
 // A custom fault is as hard as the hardest that it is like.

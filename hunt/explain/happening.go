@@ -39,7 +39,7 @@ func occurs(h string) string {
 }
 
 func (b *Book) addFaults() {
-	for _, k := range slices.Concat(fault.Kinds(), fault.Optional()) {
+	for _, k := range fault.Kinds() {
 		e := &Entry{Kind: faultKind, Name: string(k.Kind), Summary: k.Summary}
 		e.detail("Targets", targets(k)...)
 		e.detail("In a plan", example(k).String())

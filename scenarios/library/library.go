@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 	"github.com/zoobreak/zoobreak/scenarios/course"
 	"github.com/zoobreak/zoobreak/scenarios/register"
@@ -28,7 +27,7 @@ func Main() []*scenarios.Scenario {
 func lockWithPauses() *scenarios.Scenario {
 	s := scenarios.Lock(guest.Lock)
 	s.Name, s.Summary = "lock-pauses", s.Summary+"; the clients are also paused (needs the deterministic runtime)"
-	campaign.Pauses(s)
+	s.PauseGuests()
 	return s
 }
 

@@ -275,7 +275,7 @@ func checkKind(name string) error {
 		return nil
 	}
 	var all []string
-	for _, info := range slices.Concat(fault.Kinds(), fault.Optional()) {
+	for _, info := range fault.Kinds() {
 		all = append(all, string(info.Kind))
 	}
 	return fmt.Errorf("no fault is called %q; see: zoobreak list faults%s", name, suggestion(name, all))

@@ -314,7 +314,7 @@ func texts(kinds []fault.Kind) (all []string) {
 }
 
 func kindNames() (names []string) {
-	for _, k := range fault.Kinds() {
+	for _, k := range fault.General() {
 		names = append(names, string(k.Kind))
 	}
 	return names

@@ -15,7 +15,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/scenarios/campaign"
 	"github.com/zoobreak/zoobreak/workloads"
 	programs "github.com/zoobreak/zoobreak/workloads/guest"
 )
@@ -34,7 +33,7 @@ func troubledLock() *scenarios.Scenario {
 	s := scenarios.Guests("troubled", 3, 3, programs.Timeout, 8*time.Second, programs.Lock)
 	s.Ops = func(key rng.Key, client int) []workloads.Op { return workloads.DrawLocks(key, client, 5, s.Duration) }
 	s.Settle, s.Checkers = time.Second, nil
-	campaign.Pauses(s)
+	s.PauseGuests()
 	s.KillGuests()
 	s.SkewGuests()
 	return s

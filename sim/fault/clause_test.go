@@ -13,7 +13,7 @@ import (
 
 // clauses draws any valid clause.
 var clauses = rapid.Custom(func(t *rapid.T) Clause {
-	i := rapid.SampledFrom(Kinds()).Draw(t, "kind")
+	i := rapid.SampledFrom(General()).Draw(t, "kind")
 	span := func(name string, lo int64) clock.Span { return clock.Span(rapid.Int64Range(lo, 1e12).Draw(t, name)) }
 	c := Clause{Kind: i.Kind, At: span("at", 0), Who: rapid.SampledFrom(targets(i)).Draw(t, "who")}
 	if i.Takes&Time != 0 {

@@ -17,7 +17,7 @@ func menu() Menu {
 		From: time.Second, Until: 20 * time.Second, Session: 4 * time.Second,
 		Marks: []clock.Span{span(2000), span(9000), span(19999)}, Events: EveryServerEvent(), Limits: []time.Duration{2 * time.Second},
 	}
-	for _, i := range Kinds() {
+	for _, i := range General() {
 		m.Kinds = append(m.Kinds, i.Kind)
 	}
 	return m
@@ -46,7 +46,7 @@ func TestDrawnClausesAreValidAndWithinTheirTime(t *testing.T) {
 			events[c.On]++
 		}
 	})
-	require.Len(t, kinds, len(Kinds()), "every kind is drawn some time")
+	require.Len(t, kinds, len(General()), "every kind is drawn some time")
 	require.Len(t, whos, len([]string{"server", "client", "leader", "follower", "minority", "majority", "servers", "it", "link"}), "and every way to select")
 	require.Len(t, events, 1+len(EveryServerEvent()), "and every event, or none")
 }

@@ -47,7 +47,7 @@ func TestNodesJoin(t *testing.T) {
 // withoutFaults is for bugs that were reported on a healthy ensemble, so that another bug cannot be taken for them.
 func withoutFaults() zootest.Option {
 	var all []fault.Kind
-	for _, info := range slices.Concat(fault.Kinds(), fault.Optional()) {
+	for _, info := range fault.Kinds() {
 		all = append(all, info.Kind)
 	}
 	return zootest.Without(all...)

@@ -176,7 +176,7 @@ func TestOutagesOfRuns(t *testing.T) {
 
 // Every kind of fault that servers can have belongs to a cause.
 func TestEveryFaultIsACause(t *testing.T) {
-	for _, k := range fault.Kinds() {
+	for _, k := range fault.General() {
 		menu := fault.Menu{Servers: 3, Kinds: []fault.Kind{k.Kind}, Stages: []string{"commit"}, Max: 1, From: time.Second, Until: time.Second, Session: time.Second}
 		clauses := fault.Draw(rng.New(1), menu)
 		require.Len(t, clauses, 1)

@@ -30,7 +30,7 @@ type Pattern struct {
 	inStory bool  // see storyRow
 	first   bool  // its one turn is the first seed of each block, so that the shortest hunt has it
 	reach   reach // how late and how long the contract lets its faults be
-	// turnsOf names a former pattern whose seeds this one has taken, so that all other seeds keep their plans.
+	// turnsOf replaces Name in the schedule. Two patterns with equal shares then get the same seeds, or namesakes different ones.
 	turnsOf string
 	// further, if set, has turns under the same name, at seeds that this pattern leaves.
 	further *Pattern

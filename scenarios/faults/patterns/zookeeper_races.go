@@ -22,7 +22,6 @@ var holds = &Pattern{
 	Share:   oneIn(4),
 	Unless:  lateHolder,
 	Draw:    holdEachClass,
-	turnsOf: "late-requests",
 }
 
 func holdEachClass(d *Draft) {
@@ -46,7 +45,6 @@ var staleReads = &Pattern{
 	Share:   oneIn(4),
 	Unless:  holds,
 	Draw:    func(d *Draft) { d.lagFollowers(4) },
-	turnsOf: "late-watches",
 }
 
 // lagFollowers spreads the lags over the run, because clients change their servers.
