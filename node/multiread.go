@@ -11,8 +11,8 @@ import (
 // multiRead answers each of its reads by itself. None leaves a watch. As in ZooKeeper, an error
 // on the way comes with the results before it.
 func (x *reading) multiRead(req *wire.Request) {
-	defaults := behaviors.Of(x.cfg.Version)
-	maxOps, maxBytes := cmp.Or(x.cfg.MultiReadOps, defaults.MultiReadOps), cmp.Or(x.cfg.MultiReadBytes, defaults.MultiReadBytes)
+	defaults := behaviors.Of(x.server.cfg.Version)
+	maxOps, maxBytes := cmp.Or(x.server.cfg.MultiReadOps, defaults.MultiReadOps), cmp.Or(x.server.cfg.MultiReadBytes, defaults.MultiReadBytes)
 	if maxOps > 0 && len(req.Ops) > maxOps {
 		x.reply.Err = wire.BadArguments
 		return
@@ -40,7 +40,7 @@ func (x *reading) multiRead(req *wire.Request) {
 }
 
 func (x *reading) result(part *wire.Request) wire.Result {
-	one := reading{x.Node, x.tree, x.client, x.who, wire.Reply{}}
+	one := reading{x.server, x.tree, x.client, x.who, wire.Reply{}}
 	one.do(part)
 	if one.reply.Err != wire.OK {
 		return wire.Result{Type: wire.OpError, Err: one.reply.Err}

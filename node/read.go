@@ -68,7 +68,7 @@ func (n *Node) answer(c *client, op wire.OpCode, r wire.Reply) {
 
 // reading is a read being carried out, with who asks and what it will be answered.
 type reading struct {
-	*Node
+	server *Node
 	tree   *tree.Tree // what is read: usually the node's
 	client *client
 	who    []acl.Identity
@@ -96,7 +96,7 @@ func (x *reading) do(req *wire.Request) {
 	case wire.OpPing:
 		x.reply.Xid = wire.XidPing
 	case wire.OpCloseSession:
-		x.local.forget(x.client.session) // of others the leader decides
+		x.server.local.forget(x.client.session) // of others the leader decides
 	case wire.OpExists:
 		x.exists(req)
 	case wire.OpGetData, wire.OpGetChildren, wire.OpGetChildren2, wire.OpGetAllChildrenNumber:
@@ -127,12 +127,12 @@ func (x *reading) exists(req *wire.Request) {
 		return
 	}
 	node := x.tree.Node(req.Path)
-	if node != nil && behaviors.Of(x.cfg.Version).ExistsNeedsRead && !x.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
+	if node != nil && behaviors.Of(x.server.cfg.Version).ExistsNeedsRead && !x.server.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
 		x.reply.Err = wire.NoAuth
 		return
 	}
 	if req.Watch {
-		x.watches.Data(req.Path, x.watcher()) // also on a missing node
+		x.server.watches.Data(req.Path, x.watcher()) // also on a missing node
 	}
 	if node != nil {
 		x.reply.Stat = node.Stat()
@@ -150,7 +150,7 @@ func (x *reading) node(req *wire.Request) {
 	case node == nil:
 		x.reply.Err = wire.NoNode
 		return
-	case !x.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who):
+	case !x.server.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who):
 		x.reply.Err = wire.NoAuth
 		return
 	}
@@ -159,17 +159,17 @@ func (x *reading) node(req *wire.Request) {
 	case wire.OpGetData:
 		x.reply.Data = node.Data
 		if req.Watch {
-			x.watches.Data(req.Path, x.watcher())
+			x.server.watches.Data(req.Path, x.watcher())
 		}
-		if req.Watch && x.cfg.Bugs.Has(bugs.OneModeForBoth) {
-			x.watches.Child(req.Path, x.watcher()) // Z61: the tables are asked for apart, by two kinds of request
+		if req.Watch && x.server.cfg.Bugs.Has(bugs.OneModeForBoth) {
+			x.server.watches.Child(req.Path, x.watcher()) // Z61: the tables are asked for apart, by two kinds of request
 		}
 	case wire.OpGetAllChildrenNumber:
 		x.reply.Count = descendants(req.Path, node)
 	default:
-		x.reply.Children = x.childrenFor(x.client, node)
+		x.reply.Children = x.server.childrenFor(x.client, node)
 		if req.Watch {
-			x.watches.Child(req.Path, x.watcher())
+			x.server.watches.Child(req.Path, x.watcher())
 		}
 	}
 }
@@ -192,11 +192,11 @@ func (x *reading) getACL(req *wire.Request) {
 	}
 	list := x.tree.ACL(node)
 	switch {
-	case x.cfg.Bugs.Has(bugs.ACLsForEverybody): // with the hashes that are in them
-	case !x.policy.Allowed(list, wire.PermRead|wire.PermAdmin, x.who):
+	case x.server.cfg.Bugs.Has(bugs.ACLsForEverybody): // with the hashes that are in them
+	case !x.server.policy.Allowed(list, wire.PermRead|wire.PermAdmin, x.who):
 		x.reply.Err = wire.NoAuth
 		return
-	case !x.policy.Allowed(list, wire.PermAdmin, x.who):
+	case !x.server.policy.Allowed(list, wire.PermAdmin, x.who):
 		list = acl.Masked(list)
 	}
 	x.reply.ACL, x.reply.Stat = list, node.Stat()

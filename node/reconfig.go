@@ -17,11 +17,11 @@ import (
 // then on, so that no election is needed: another one, if the leader has no vote any more.
 
 // ensemble is what prep asks for the change.
-type ensemble struct{ *Node }
+type ensemble struct{ node *Node }
 
 // Reconfigure implements prep.Ensemble. What is wrong is looked for in ZooKeeper's order.
 func (e ensemble) Reconfigure(r *wire.Reconfig) (text string, c wire.Code) {
-	n := e.Node
+	n := e.node
 	if n.members.next != nil && !n.cfg.Bugs.Has(bugs.ReconfigsOverlap) {
 		n.sometimes(true, reconfigTwice)
 		return "", wire.ReconfigInProgress

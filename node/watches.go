@@ -61,7 +61,7 @@ type relist struct {
 }
 
 func (x *reading) rearming(req *wire.Request) []relist {
-	n, watcher, since := x.Node, uint64(x.client.conn), req.RelativeZxid
+	n, watcher, since := x.server, uint64(x.client.conn), req.RelativeZxid
 	lists := []relist{
 		{req.DataWatches, func(p wire.Path) {
 			x.rearm(p, func(s wire.Stat) bool { return s.Mzxid > since }, wire.NodeDataChanged, n.watches.Data)
@@ -83,29 +83,29 @@ func (x *reading) rearmExists(p wire.Path) {
 	if node := x.tree.Node(p); node != nil {
 		x.catchUp(p, node, wire.NodeCreated)
 	} else {
-		x.watches.Data(p, uint64(x.client.conn))
+		x.server.watches.Data(p, uint64(x.client.conn))
 	}
 }
 
 // catchUp reports a change that a client has missed. The watch is used up, also if the client gets no event.
 func (x *reading) catchUp(p wire.Path, node *tree.Node, event wire.EventType) {
-	if behaviors.Of(x.cfg.Version).CatchUpNeedsRead && !x.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
+	if behaviors.Of(x.server.cfg.Version).CatchUpNeedsRead && !x.server.policy.Allowed(x.tree.ACL(node), wire.PermRead, x.who) {
 		return
 	}
-	x.tellClient(x.client, wire.Notification{Zxid: -1, Type: event, Path: p})
+	x.server.tellClient(x.client, wire.Notification{Zxid: -1, Type: event, Path: p})
 }
 
 func (x *reading) childrenSince(s wire.Stat, since wire.Zxid) bool {
-	if x.cfg.Bugs.Has(bugs.ChildWatchByData) {
+	if x.server.cfg.Bugs.Has(bugs.ChildWatchByData) {
 		return s.Mzxid > since // Z60: children change pzxid alone
 	}
 	return s.Pzxid > since
 }
 
 func (x *reading) rearm(p wire.Path, changed func(wire.Stat) bool, event wire.EventType, register func(wire.Path, uint64)) {
-	n, c, node := x.Node, x.client, x.tree.Node(p)
+	n, c, node := x.server, x.client, x.tree.Node(p)
 	switch {
-	case x.cfg.Bugs.Has(bugs.RearmsBlindly):
+	case x.server.cfg.Bugs.Has(bugs.RearmsBlindly):
 		register(p, uint64(c.conn))
 	case node == nil:
 		n.tellClient(c, wire.Notification{Zxid: -1, Type: wire.NodeDeleted, Path: p})
@@ -119,9 +119,9 @@ func (x *reading) rearm(p wire.Path, changed func(wire.Stat) bool, event wire.Ev
 func (x *reading) addWatch(req *wire.Request) {
 	switch req.Mode {
 	case wire.AddPersistent:
-		x.watches.Add(req.Path, x.watcher(), watch.Persistent)
+		x.server.watches.Add(req.Path, x.watcher(), watch.Persistent)
 	case wire.AddPersistentRecursive:
-		x.watches.Add(req.Path, x.watcher(), watch.Recursive)
+		x.server.watches.Add(req.Path, x.watcher(), watch.Recursive)
 	default:
 		x.reply.Err = wire.MarshallingError
 	}
@@ -130,11 +130,11 @@ func (x *reading) addWatch(req *wire.Request) {
 // lookUpWatches says whether there is a watch of the type, and removes it if asked to.
 func (x *reading) lookUpWatches(req *wire.Request) {
 	switch {
-	case !x.cfg.Version.KnowsWatcherType(req.WatcherType):
+	case !x.server.cfg.Version.KnowsWatcherType(req.WatcherType):
 		x.reply.Err = wire.MarshallingError
-	case !x.watches.Watches(req.Path, x.watcher(), req.WatcherType):
+	case !x.server.watches.Watches(req.Path, x.watcher(), req.WatcherType):
 		x.reply.Err = wire.NoWatcher
 	case req.Op == wire.OpRemoveWatches:
-		x.watches.Remove(req.Path, x.watcher(), req.WatcherType)
+		x.server.watches.Remove(req.Path, x.watcher(), req.WatcherType)
 	}
 }

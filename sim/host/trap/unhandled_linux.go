@@ -24,15 +24,17 @@ const searchInterval = int64(250 * time.Millisecond)
 
 func (p *process) isJava() bool { return path.Base(p.executable) == "java" }
 
-// printingThread is an unhandled.Printer.
-type printingThread struct{ *thread }
+// printingThread is an unhandled.Printer. Embedding the thread would compile a wrapper for each of its methods.
+type printingThread struct{ thread *thread }
 
-func (t printingThread) HasLeftProgram() bool {
+func (p printingThread) HasLeftProgram() bool {
+	t := p.thread
 	isMain := t.id == t.process.id && t.process == t.host.first
 	return isMain && processes.HasLeftPython(t.process.executable, t.stopped())
 }
 
-func (t printingThread) JavaStack() []history.Site {
+func (p printingThread) JavaStack() []history.Site {
+	t := p.thread
 	if !t.process.isJava() {
 		return nil
 	}
