@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/fifo"
 	"github.com/zoobreak/zoobreak/internal/lib/invariant"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
@@ -57,7 +58,7 @@ func (n *Node) auditLog() {
 // auditState checks the tree, and that every frozen view of it has a reader. Each open view makes every write copy a node.
 func (n *Node) auditState() {
 	open, used := n.tree.Audit(), 0
-	if n.saving.Len() > 0 {
+	if fifo.Len(&n.saving) > 0 {
 		return // a leader's snapshot may be on its way to the disk
 	}
 	if n.frozen.Open() && n.frozen != n.dirty {
@@ -267,7 +268,7 @@ func (n *Node) auditPeers() {
 
 // AuditConnections checks how many connections the server believes to be open.
 func (n *Node) AuditConnections(open int) {
-	invariant.That(n.received.Len() > 0 || len(n.conns) == open, "a server knows each of its open connections, and no other")
+	invariant.That(fifo.Len(&n.received) > 0 || len(n.conns) == open, "a server knows each of its open connections, and no other")
 }
 
 // AuditFloods opens one connection more than a server keeps, of each kind that anybody can open. The oldest must be closed,
@@ -403,7 +404,7 @@ func (n *Node) timers() []clock.Instant {
 // AuditImage checks that a restart from the image would lose nothing that the server has in memory. It does nothing while
 // a save is pending. It changes the image's tree.
 func (n *Node) AuditImage(img Image) {
-	if n.saving.Len() > 0 {
+	if fifo.Len(&n.saving) > 0 {
 		return
 	}
 	invariant.That(img.AcceptedEpoch == n.acceptedEpoch && img.CurrentEpoch == n.currentEpoch, "the epochs on disk are those in memory")

@@ -3,6 +3,7 @@ package node
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/lib/fifo"
 	"github.com/zoobreak/zoobreak/node/bugs"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
@@ -53,14 +54,14 @@ func (n *Node) adoptWrongly(a *adoption, before wire.Epoch) {
 // leaveStale is the bug (Z09) that what a follower has left to be logged is not waited for: it comes
 // to the disk behind what a new leader has had cut, and logged.
 func (n *Node) leaveStale() {
-	if n.follower == nil || n.unsaved.Len() == 0 || !n.cfg.Bugs.Has(bugs.StaleSavedLate) {
+	if n.follower == nil || fifo.Len(&n.unsaved) == 0 || !n.cfg.Bugs.Has(bugs.StaleSavedLate) {
 		return
 	}
-	for range n.unsaved.Len() {
-		s := n.unsaved.Pop()
+	for range fifo.Len(&n.unsaved) {
+		s := fifo.Pop(&n.unsaved)
 		appends, others := splitAppends(s.Ops)
 		s.Ops, n.stale = others, append(n.stale, appends...)
-		n.unsaved.Push(s)
+		fifo.Push(&n.unsaved, s)
 	}
 }
 

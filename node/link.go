@@ -1,6 +1,7 @@
 package node
 
 import (
+	"github.com/zoobreak/zoobreak/internal/lib/fifo"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -17,7 +18,7 @@ type link struct {
 
 // receiveOne is the receive stage: one event of one connection.
 func (n *Node) receiveOne() bool {
-	ev := n.received.Pop()
+	ev := fifo.Pop(&n.received)
 	switch ev.Kind {
 	case Opened:
 		n.opened(ev)

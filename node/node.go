@@ -202,7 +202,7 @@ func (n *Node) Step(now clock.Now, ev Event) *Effects {
 	switch ev.Kind {
 	case Tick:
 	case Saved:
-		n.saved.Push(ev.Save)
+		fifo.Push(&n.saved, ev.Save)
 	case SaveFailed:
 		// Going on after a failed append would acknowledge what may not be there (Z11).
 		n.halt("save failed: " + ev.Reason)
@@ -214,7 +214,7 @@ func (n *Node) Step(now clock.Now, ev Event) *Effects {
 	case Expire:
 		n.expireNow(ev.Session)
 	default:
-		n.received.Push(n.keep(ev))
+		fifo.Push(&n.received, n.keep(ev))
 	}
 	n.run()
 	return &n.out
@@ -248,17 +248,17 @@ func (n *Node) run() {
 func (n *Node) runStage(s Stage) bool {
 	switch s {
 	case ReceiveStage:
-		return n.letIn() || n.received.Len() > 0 && n.receiveOne()
+		return n.letIn() || fifo.Len(&n.received) > 0 && n.receiveOne()
 	case ElectionStage:
 		return n.electOne()
 	case SyncedStage:
-		return n.saved.Len() > 0 && n.syncedOne()
+		return fifo.Len(&n.saved) > 0 && n.syncedOne()
 	case HealthStage:
 		return n.checkHealth()
 	case ExpiryStage:
 		return n.expireOne()
 	case LoggerStage:
-		return n.unsaved.Len() > 0 && n.logOne()
+		return fifo.Len(&n.unsaved) > 0 && n.logOne()
 	case CommitStage:
 		return n.commitOne()
 	}
@@ -332,22 +332,22 @@ type save struct {
 func (n *Node) persist(s save, ops []SaveOp, then ...Message) {
 	n.lastSave++
 	s.id = n.lastSave
-	n.saving.Push(s)
+	fifo.Push(&n.saving, s)
 	if s.promised > 0 {
 		n.fact(promiseFact(s.promised, s.heard))
 	}
-	n.unsaved.Push(Save{ID: s.id, Ops: ops, Then: then})
+	fifo.Push(&n.unsaved, Save{ID: s.id, Ops: ops, Then: then})
 }
 
 // logOne is the logger stage.
 func (n *Node) logOne() bool {
-	n.out.Saves = append(n.out.Saves, n.unsaved.Pop())
+	n.out.Saves = append(n.out.Saves, fifo.Pop(&n.unsaved))
 	return true
 }
 
 // syncedOne is the stage that handles a completed save.
 func (n *Node) syncedOne() bool {
-	s, done := n.saving.Pop(), n.saved.Pop()
+	s, done := fifo.Pop(&n.saving), fifo.Pop(&n.saved)
 	if s.id != done {
 		invariant.Fail("saves complete in order: %d before %d", done, s.id)
 	}

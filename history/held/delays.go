@@ -22,7 +22,7 @@ func DelaysOf(log *history.Log) (all Delays) {
 }
 
 // Delays is DelaysOf the history.
-func (x *Index) Delays() Delays { return x.delays.get(func() Delays { return DelaysOf(x.Log) }) }
+func (x *Index) Delays() Delays { return lazily(&x.delays, func() Delays { return DelaysOf(x.Log) }) }
 
 // Between returns for how much of a period any thread was delayed. One process may wait for another, so all count.
 func (d Delays) Between(from, to clock.Instant) (sum time.Duration) {

@@ -18,7 +18,7 @@ type Fault struct {
 
 // Faults returns them in the order in which they began.
 func (x *Index) Faults() []Fault {
-	return x.faults.get(func() (all []Fault) {
+	return lazily(&x.faults, func() (all []Fault) {
 		for _, s := range x.FaultSpans() {
 			f := Fault{FaultSpan: s, Felt: x.AfterBackoff(s.End())}
 			if hosts := s.On.Hosts; hosts != nil {

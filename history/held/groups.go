@@ -11,7 +11,7 @@ import (
 
 // GroupOf returns the groups of some processes.
 func (x *Index) GroupOf(clients ...int) []int {
-	subjects := x.subjects.get(x.subjectsByClient)
+	subjects := lazily(&x.subjects, x.subjectsByClient)
 	for i := 0; i < len(clients); i++ {
 		for _, p := range x.Processes {
 			if !slices.Contains(clients, p.Client) && mayShare(subjects[clients[i]], subjects[p.Client]) {

@@ -31,11 +31,11 @@ type Hold struct {
 
 // Locks returns the holds of locks, in the order in which they began. One lasts from the return of its acquire until its
 // client releases it, acquires it again, is notified that it is lost, returns, exits or is killed.
-func (x *Index) Locks() []*Hold { return x.locks.get(x.findLocks) }
+func (x *Index) Locks() []*Hold { return lazily(&x.locks, x.findLocks) }
 
 // Holds returns Locks, followed by the terms of leaders in the order in which they began.
 func (x *Index) Holds() []*Hold {
-	return x.holds.get(func() []*Hold { return slices.Concat(x.Locks(), x.findTerms()) })
+	return lazily(&x.holds, func() []*Hold { return slices.Concat(x.Locks(), x.findTerms()) })
 }
 
 // claim is one process and one name.
@@ -128,7 +128,7 @@ func (x *Index) findTerms() (all []*Hold) {
 
 // Permits returns how many holders the lock or the election of a hold admits, besides readers.
 func (h *Hold) Permits() int {
-	return max(1, h.index.permits.get(func() Permits { return PermitsOf(h.index.Log) })[h.Name])
+	return max(1, lazily(&h.index.permits, func() Permits { return PermitsOf(h.index.Log) })[h.Name])
 }
 
 // Exclusive reports whether a hold admits no other.

@@ -61,7 +61,8 @@ type table[T any] struct {
 	built bool
 }
 
-func (t *table[T]) get(build func() T) T {
+// lazily is no method, because each package that can reach an Index would compile the methods of its tables again.
+func lazily[T any](t *table[T], build func() T) T {
 	if !t.built {
 		t.value, t.built = build(), true
 	}

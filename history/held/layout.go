@@ -29,14 +29,14 @@ func (x *Index) inferLayout() *layout {
 }
 
 // Several returns the locks and elections that were ever granted, or none if there is only one.
-func (x *Index) Several() []*Resource { return x.layout.get(x.inferLayout).several }
+func (x *Index) Several() []*Resource { return lazily(&x.layout, x.inferLayout).several }
 
 func (x *Index) lastOwned(h *Hold) *Node {
 	return Last(x.nodesUpTo(h.From), func(n *Node) bool { return x.ownedAt(h, n) })
 }
 
 // Node returns the last ephemeral node that the program created for this lock or election before its declaration, or nil.
-func (h *Hold) Node() *Node { return h.node.get(func() *Node { return h.index.nodeOf(h) }) }
+func (h *Hold) Node() *Node { return lazily(&h.node, func() *Node { return h.index.nodeOf(h) }) }
 
 // Basis returns the node on whose session a hold rests, or nil. That of a lock which nobody has released is its holder's
 // latest. There is none if the holder has a node of another session that lasts longer.
@@ -89,7 +89,7 @@ func (x *Index) OfLock(name string, n *Node) bool {
 	if p, known := x.placeNamed(name, false); known {
 		return p.Has(n.Path)
 	}
-	return slices.Contains(x.layout.get(x.inferLayout).lockDirs, n.Dir()) || strings.HasPrefix(name, "/") && Within(n.Path, wire.Path(name))
+	return slices.Contains(lazily(&x.layout, x.inferLayout).lockDirs, n.Dir()) || strings.HasPrefix(name, "/") && Within(n.Path, wire.Path(name))
 }
 
 // HasOtherNode reports whether a grant may rest on another node than its own. A service of guests can report a node after

@@ -44,7 +44,7 @@ func (n *Node) Dir() wire.Path { return n.Path.Parent() }
 
 // Nodes returns all of them, oldest first: those of ZooKeeper's servers, or those that a service of guests has reported.
 func (x *Index) Nodes() []*Node {
-	return x.nodes.get(func() []*Node {
+	return lazily(&x.nodes, func() []*Node {
 		if x.ZooKeeper && !(x.GuestServers && x.reportsOwnNodes()) {
 			return x.zooKeeperNodes()
 		}
@@ -56,7 +56,7 @@ func (x *Index) Nodes() []*Node {
 // lock would take quadratic time.
 func (x *Index) nodesUpTo(position uint64) []*Node {
 	nodes := x.Nodes()
-	earliest := x.earliest.get(func() []uint64 {
+	earliest := lazily(&x.earliest, func() []uint64 {
 		all, least := make([]uint64, len(nodes)), uint64(Endless)
 		for i, n := range slices.Backward(nodes) {
 			least = min(least, n.Created)

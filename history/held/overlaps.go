@@ -18,7 +18,7 @@ type Overlap struct {
 // Overlaps applies mutual exclusion to all holds. Shared holders may overlap each other, and a semaphore admits as many as
 // it has permits. A hold that takes no time lasts until its node is deleted.
 func (x *Index) Overlaps() []Overlap {
-	return x.overlaps.get(func() (all []Overlap) {
+	return lazily(&x.overlaps, func() (all []Overlap) {
 		open, until := map[Place][]*Hold{}, map[*Hold]uint64{}
 		for _, h := range x.Holds() {
 			p := Place{Name: h.Name, Election: h.Election}

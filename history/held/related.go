@@ -23,7 +23,9 @@ func IsAboutNode(op *history.Op) bool { return op.Path != "" && !Within(op.Path,
 func IsMulti(op *history.Op) bool { return is(op, wire.OpMulti) }
 
 // Declared returns the names about which a process has declared something, as paths.
-func (x *Index) Declared(client int) []wire.Path { return x.declared.get(x.declaredByClient)[client] }
+func (x *Index) Declared(client int) []wire.Path {
+	return lazily(&x.declared, x.declaredByClient)[client]
+}
 
 // namedSteps are the facts by which a process takes part in a lock, a barrier or a queue.
 var namedSteps = []history.FactKind{

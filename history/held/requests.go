@@ -10,7 +10,7 @@ import (
 
 // Requests returns the ZooKeeper requests and handshakes that a client sent between two positions.
 func (x *Index) Requests(client int, from, to uint64) []*history.Op {
-	all := x.requests.get(x.requestsByClient)[client]
+	all := lazily(&x.requests, x.requestsByClient)[client]
 	all = all[sort.Search(len(all), func(i int) bool { return all[i].Call > from }):]
 	return all[:sort.Search(len(all), func(i int) bool { return all[i].Call >= to })]
 }

@@ -26,7 +26,7 @@ type Transaction struct {
 
 // Transactions returns them in the order in which they were committed.
 func (x *Index) Transactions() []*Transaction {
-	return x.transactions.get(func() (all []*Transaction) {
+	return lazily(&x.transactions, func() (all []*Transaction) {
 		byZxid := map[wire.Zxid]*Transaction{}
 		for _, facts := range x.eras() {
 			era := x.committedIn(facts)

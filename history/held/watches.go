@@ -18,7 +18,7 @@ type Watch struct {
 }
 
 // Watches returns them in the order of their requests.
-func (x *Index) Watches() []*Watch { return x.watches.get(x.findWatches) }
+func (x *Index) Watches() []*Watch { return lazily(&x.watches, x.findWatches) }
 
 func (x *Index) findWatches() (all []*Watch) {
 	type target struct {

@@ -211,12 +211,12 @@ func (h *Host) Expire(now clock.Now, s wire.SessionID) {
 	h.run(now)
 }
 
-func (h *Host) post(ev node.Event) { h.events.Push(ev) }
+func (h *Host) post(ev node.Event) { fifo.Push(&h.events, ev) }
 
 // run steps the server through everything that is posted, then sets the alarm.
 func (h *Host) run(now clock.Now) {
-	for h.events.Len() > 0 && !h.halted {
-		h.carryOut(now, h.node.Step(now, h.events.Pop()))
+	for fifo.Len(&h.events) > 0 && !h.halted {
+		h.carryOut(now, h.node.Step(now, fifo.Pop(&h.events)))
 	}
 	if h.halted {
 		h.env.Alarm.Set(clock.Never)

@@ -24,8 +24,8 @@ type Bubble struct {
 	turn      turn
 	collector collector
 	prober    prober
-	shared    sync.Map    // by type: what programs have in common
-	modeled   sync.Map    // the entries of shared that programs have created
+	shared    anyMap      // by type: what programs have in common
+	modeled   anyMap      // the entries of shared that programs have created
 	over      atomic.Bool // Teardown has begun: what programs do concerns nobody
 	torn      bool        // it has ended
 	clean     bool
@@ -49,7 +49,18 @@ func (*Bubble) IsPolling() bool { return isResting() }
 
 // newBubble is called outside the bubble.
 func newBubble() *Bubble {
-	return &Bubble{dialers: map[callers]*dialer{}, periods: periods{ask: make(chan struct{}), answer: make(chan int)}}
+	return &Bubble{
+		dialers: map[callers]*dialer{}, periods: periods{ask: make(chan struct{}), answer: make(chan int)},
+		shared: new(sync.Map), modeled: new(sync.Map), lineage: newLineage(),
+	}
+}
+
+// anyMap is a sync.Map. With fields of that type, each package that can reach a Bubble would compile its generic parts again.
+type anyMap interface {
+	Load(key any) (value any, found bool)
+	LoadOrStore(key, value any) (actual any, found bool)
+	Store(key, value any)
+	Range(yield func(key, value any) bool)
 }
 
 // live is the life of the bubble's main goroutine.

@@ -20,8 +20,10 @@ func (p *Process) enter() { p.b.lineage.known.Store(int(p.main.Load()), p) }
 
 // lineage finds the process of a goroutine by who has started whom: the stock runtime tells no more.
 type lineage struct {
-	known sync.Map // *Process, by the number of the goroutine
+	known anyMap // *Process, by the number of the goroutine
 }
+
+func newLineage() lineage { return lineage{new(sync.Map)} }
 
 // of returns nil for a goroutine that a timer has started, or one that has ended unseen.
 func (l *lineage) of(g goroutine) (p *Process) {

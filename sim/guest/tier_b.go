@@ -28,6 +28,8 @@ func (p *Process) enter() {
 // lineage has nothing to keep: the runtime knows the process of each goroutine.
 type lineage struct{}
 
+func newLineage() lineage { return lineage{} }
+
 // owners returns the process of each goroutine, by its id.
 func (b *Bubble) owners([]goroutine) map[int]*Process {
 	owners := map[int]*Process{}

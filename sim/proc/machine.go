@@ -1,6 +1,9 @@
 package proc
 
-import "github.com/zoobreak/zoobreak/clock"
+import (
+	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/fifo"
+)
 
 // Machine is what a program runs on. Its clock can be wrong, and it hands on the program's
 // events as it can: late if it is paused or slow, never once it is down. Who owns the
@@ -39,13 +42,13 @@ func (rt *Runtime) Fire(_ int32, arg uint64) {
 		return
 	}
 	if t := rt.slots[arg>>32].task; t != nil && t.expects(uint32(arg)) {
-		rt.posted.Push(arg)
+		fifo.Push(&rt.posted, arg)
 		rt.cfg.Machine.Post(rt.next)
 	}
 }
 
 // nextTurn handles the first of the events that the machine was given.
-func (rt *Runtime) nextTurn() { rt.turn(rt.posted.Pop()) }
+func (rt *Runtime) nextTurn() { rt.turn(fifo.Pop(&rt.posted)) }
 
 // expects tells an event that means something from one that the machine need not be
 // bothered with.

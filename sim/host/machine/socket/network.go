@@ -5,6 +5,7 @@ import (
 	"net/netip"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/lib/fifo"
 	"github.com/zoobreak/zoobreak/net"
 	"github.com/zoobreak/zoobreak/net/simnet"
 )
@@ -31,20 +32,20 @@ const (
 
 func (s *Socket) submit(r request) {
 	if s.st.cfg.Deferred {
-		s.requests.Push(r)
+		fifo.Push(&s.requests, r)
 	} else {
 		s.execute(r)
 	}
 }
 
 // Queued reports whether a request waits for Flush.
-func (s *Socket) Queued() bool { return s.requests.Len() > 0 }
+func (s *Socket) Queued() bool { return fifo.Len(&s.requests) > 0 }
 
 // Flush passes the socket's queued requests to the network, in the order of the calls that made them.
 func (s *Socket) Flush() {
 	wrote := s.unsent > 0
-	for s.requests.Len() > 0 {
-		s.execute(s.requests.Pop())
+	for fifo.Len(&s.requests) > 0 {
+		s.execute(fifo.Pop(&s.requests))
 	}
 	if wrote {
 		s.notify(Writable)
@@ -198,7 +199,7 @@ func (st *Stack) accepted(conn net.Conn) {
 	}
 	tcp{c}.attach(conn)
 	st.reprobe()
-	l.backlog.Push(c)
+	fifo.Push(&l.backlog, c)
 	l.notify(Readable)
 }
 

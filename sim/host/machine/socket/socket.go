@@ -153,10 +153,10 @@ func (s *Socket) Accept() (*Socket, Addr, syscall.Errno) {
 		return nil, Addr{}, syscall.EOPNOTSUPP
 	case s.state != listening:
 		return nil, Addr{}, syscall.EINVAL
-	case s.backlog.Len() == 0:
+	case fifo.Len(&s.backlog) == 0:
 		return nil, Addr{}, syscall.EAGAIN
 	}
-	c := s.backlog.Pop()
+	c := fifo.Pop(&s.backlog)
 	if s.family != Unix {
 		return c, s.family.present(c.remote), 0
 	}
@@ -244,7 +244,7 @@ func (s *Socket) commonEvents() (e Events) {
 	if s.readShut && s.writeShut {
 		e |= HangUp
 	}
-	if !s.in.empty() || s.backlog.Len() > 0 {
+	if !s.in.empty() || fifo.Len(&s.backlog) > 0 {
 		e |= Readable
 	}
 	return e

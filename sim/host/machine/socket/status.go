@@ -1,6 +1,10 @@
 package socket
 
-import "net/netip"
+import (
+	"net/netip"
+
+	"github.com/zoobreak/zoobreak/internal/lib/fifo"
+)
 
 // State is the state of a socket as Linux numbers those of TCP. It uses them for the other protocols too.
 type State uint8
@@ -50,7 +54,7 @@ func (s *Socket) Status() Status {
 		d.PeerInode, d.SendQueue = s.peer.Inode, s.peer.in.charged()
 	}
 	if s.state == listening {
-		d.ReceiveQueue, d.SendQueue = s.backlog.Len(), s.maxBacklog
+		d.ReceiveQueue, d.SendQueue = fifo.Len(&s.backlog), s.maxBacklog
 	}
 	return d
 }

@@ -5,6 +5,8 @@ import (
 	"net/netip"
 	"slices"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/lib/fifo"
 )
 
 // tcp is the calls on a TCP socket. The events of the network are in network.go.
@@ -185,8 +187,8 @@ func (s tcp) disconnect() {
 }
 
 func (s tcp) dropBacklog() {
-	for s.backlog.Len() > 0 {
-		c := s.backlog.Pop()
+	for fifo.Len(&s.backlog) > 0 {
+		c := fifo.Pop(&s.backlog)
 		c.closed = true
 		c.releasePort()
 		s.st.sockets = without(s.st.sockets, c)
@@ -212,7 +214,7 @@ func (s tcp) release() {
 func (s tcp) ready() Events {
 	e := s.commonEvents()
 	switch {
-	case s.state == listening && s.backlog.Len() > 0:
+	case s.state == listening && fifo.Len(&s.backlog) > 0:
 		return Readable
 	case s.state == listening:
 		return 0

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"syscall"
+
+	"github.com/zoobreak/zoobreak/internal/lib/fifo"
 )
 
 // unix is the calls on a unix socket. They never reach the network, and take no time.
@@ -130,7 +132,7 @@ func (s unix) connect(to Addr) syscall.Errno {
 		return errno
 	case l.state != listening || l.readShut:
 		return syscall.ECONNREFUSED
-	case l.backlog.Len() > l.maxBacklog:
+	case fifo.Len(&l.backlog) > l.maxBacklog:
 		return syscall.EAGAIN
 	case s.state == established:
 		return syscall.EISCONN
@@ -144,7 +146,7 @@ func (s unix) connect(to Addr) syscall.Errno {
 		c.SetInt(soPassCred, 1)
 	}
 	join(s.Socket, c)
-	l.backlog.Push(c)
+	fifo.Push(&l.backlog, c)
 	l.notify(Readable)
 	return 0
 }
@@ -333,8 +335,8 @@ func (s unix) release() {
 		}
 		s.peer.shut(ShutBoth)
 	}
-	for s.backlog.Len() > 0 {
-		c := s.backlog.Pop()
+	for fifo.Len(&s.backlog) > 0 {
+		c := fifo.Pop(&s.backlog)
 		c.peer.err = syscall.ECONNRESET
 		c.Close()
 	}
