@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Effects checks the resources that ignore tokens. An update that was lost because a stale writer's session or lease had
@@ -68,7 +69,7 @@ func (f *effects) collect() [][]accepted {
 		}
 	}
 	for _, writes := range c.resources {
-		slices.SortStableFunc(writes, func(a, b accepted) int { return cmp.Compare(a.Version, b.Version) })
+		sorting.Stable(writes, func(a, b accepted) int { return cmp.Compare(a.Version, b.Version) })
 	}
 	return c.resources
 }

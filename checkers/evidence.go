@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -129,7 +130,7 @@ func ClientName(id int) string { return history.ClientName(id) }
 // inOrder sorts positions and drops those that never were.
 func inOrder(positions []uint64) []uint64 {
 	kept := slices.DeleteFunc(slices.Clone(positions), func(p uint64) bool { return p == 0 })
-	slices.Sort(kept)
+	sorting.Values(kept)
 	return slices.Compact(kept)
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // stepBudget bounds one search in steps of the model, so that the same log gets the same
@@ -74,7 +75,7 @@ type lock struct {
 }
 
 func (l *lock) judge() {
-	slices.SortStableFunc(l.Steps, func(a, b *lockStep) int { return cmp.Compare(a.Call, b.Call) })
+	sorting.Stable(l.Steps, func(a, b *lockStep) int { return cmp.Compare(a.Call, b.Call) })
 	for _, s := range l.Steps {
 		if s.Op != nil {
 			l.Examined(1)
@@ -132,7 +133,7 @@ func isGrant(s *lockStep) bool { return s.Op != nil && s.Op.Kind == history.Acqu
 // Optional steps fit everywhere, so it is none of those.
 func (l *lock) firstUnplaced() *history.Op {
 	returned := slices.DeleteFunc(slices.Clone(l.Steps), func(s *lockStep) bool { return s.Maybe })
-	slices.SortFunc(returned, func(a, b *lockStep) int { return cmp.Compare(a.Return, b.Return) })
+	sorting.Func(returned, func(a, b *lockStep) int { return cmp.Compare(a.Return, b.Return) })
 	return returned[sort.Search(len(returned)-1, func(i int) bool {
 		legal, decided := l.search(returned[i].Return)
 		return decided && !legal

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -58,7 +59,7 @@ func (c *court) order() {
 		}
 	}
 	c.addMerged(known)
-	slices.SortFunc(c.txns, func(a, b *txn) int { return int(a.zxid - b.zxid) })
+	sorting.Func(c.txns, func(a, b *txn) int { return int(a.zxid - b.zxid) })
 }
 
 func (c *court) add(f *history.Fact) *txn {
@@ -161,8 +162,8 @@ func (c *court) writeOf(f *history.Fact, s *model.State) (w model.Write, ok bool
 // ends judges that the end of a session takes its nodes and no others, and returns the
 // order in which it did.
 func (c *court) ends(t *txn) []string {
-	owned := slices.Sorted(slices.Values(c.state.Owned(t.fact.Session)))
-	if taken := slices.Sorted(slices.Values(t.deletes)); !slices.Equal(taken, owned) {
+	owned := sorting.Sorted(slices.Values(c.state.Owned(t.fact.Session)))
+	if taken := sorting.Sorted(slices.Values(t.deletes)); !slices.Equal(taken, owned) {
 		c.Find(ephemeralContract, "close", outcome.Bug, []uint64{t.fact.Seq}, "closing session %s (transaction %s) deleted the nodes %v, but it owned %v", t.fact.Session, t.zxid, taken, owned)
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -22,7 +23,7 @@ func (c *court) heard() (all []heard) {
 			}
 		}
 	}
-	slices.SortFunc(all, func(a, b heard) int { return int(a.x.frame.Seq) - int(b.x.frame.Seq) })
+	sorting.Func(all, func(a, b heard) int { return int(a.x.frame.Seq) - int(b.x.frame.Seq) })
 	return all
 }
 

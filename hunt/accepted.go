@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"path/filepath"
 	"slices"
 	"time"
@@ -14,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Acceptance says that findings of a rule are no failure, and why: hunts go on behind a known limitation.
@@ -38,7 +38,7 @@ func (c *Config) acceptedIn(scenario string) []string { return c.Scopes.Filter(c
 
 // acceptedIn returns the patterns in order. For "" they are those that apply to all scenarios.
 func (s *Summary) acceptedIn(scenario string) []string {
-	return s.scopes.Filter(slices.Sorted(maps.Keys(s.Accepted)), scenario)
+	return s.scopes.Filter(sorting.Keys(s.Accepted), scenario)
 }
 
 // Acceptances is the file that has them for everything that is hunted in a directory.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // A hunt can be ended at any moment, and a finding that was never replayed names no line. So a hunt that goes on after a finding
@@ -94,7 +95,7 @@ func (h *hunt) tellAll() error {
 	if h.lists {
 		return h.tellList()
 	}
-	slices.SortStableFunc(h.seen, func(a, b Found) int { return a.rank() - b.rank() })
+	sorting.Stable(h.seen, func(a, b Found) int { return a.rank() - b.rank() })
 	var firsts []Found
 	for i, seen := range h.seen {
 		f, isComplete, err := h.complete(seen, i, len(h.told) > 0)

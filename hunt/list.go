@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -24,7 +25,7 @@ type entryOfList struct {
 // tellList tells each distinct bug once, the most harmful first. An error leaves the list shorter.
 func (h *hunt) tellList() error {
 	list, unfinished := h.makeList()
-	slices.SortStableFunc(list, func(a, b *entryOfList) int { return cmp.Compare(a.worst, b.worst) })
+	sorting.Stable(list, func(a, b *entryOfList) int { return cmp.Compare(a.worst, b.worst) })
 	var firsts []Found
 	for _, e := range list {
 		if len(e.symptoms) > 0 {
@@ -44,7 +45,7 @@ func (h *hunt) tellList() error {
 
 // makeList triages causes before their symptoms, so that most symptoms cost no run.
 func (h *hunt) makeList() (list []*entryOfList, _ error) {
-	slices.SortStableFunc(h.seen, causesFirst)
+	sorting.Stable(h.seen, causesFirst)
 	join := func(f Found, belongs func(*entryOfList) bool) bool {
 		i := slices.IndexFunc(list, belongs)
 		if i >= 0 {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -84,7 +85,7 @@ func fits(a, b Program) error {
 // joinRanges returns the same seeds in as few ranges as possible.
 func joinRanges(a, b []Range) (all []Range) {
 	sorted := append(slices.Clone(a), b...)
-	slices.SortFunc(sorted, func(a, b Range) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) })
+	sorting.Func(sorted, func(a, b Range) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) })
 	for _, x := range sorted {
 		if n := len(all); n > 0 && (x.From <= all[n-1].To || x.From-all[n-1].To == 1) {
 			all[n-1].To = max(all[n-1].To, x.To)
@@ -97,7 +98,7 @@ func joinRanges(a, b []Range) (all []Range) {
 
 func joinShards(a, b []Shard) []Shard {
 	all := slices.Concat(a, b)
-	slices.SortFunc(all, func(a, b Shard) int { return cmp.Or(cmp.Compare(a.Of, b.Of), cmp.Compare(a.Index, b.Index)) })
+	sorting.Func(all, func(a, b Shard) int { return cmp.Or(cmp.Compare(a.Of, b.Of), cmp.Compare(a.Index, b.Index)) })
 	return slices.Compact(all)
 }
 

@@ -2,7 +2,6 @@ package hunt
 
 import (
 	"fmt"
-	"maps"
 	"path/filepath"
 	"slices"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/card"
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -32,7 +32,7 @@ func (s *Summary) Overview(p Program, found []Told) *reports.Campaign {
 		delete(accepted, f.Finding.Rule)
 	}
 	rows := s.Card.ByRule()
-	for _, rule := range slices.Sorted(maps.Keys(rows)) {
+	for _, rule := range sorting.Keys(rows) {
 		c.Properties = append(c.Properties, property(rule, rows[rule], accepted[rule] > 0))
 	}
 	for _, cause := range recovery.Causes() {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -55,7 +56,7 @@ func (s *Summary) countPatterns(x Run, signatures []string) {
 		if fired > 0 && len(signatures) > 0 {
 			c.Failing++
 			c.Findings = slices.Concat(c.Findings, signatures)
-			slices.Sort(c.Findings)
+			sorting.Values(c.Findings)
 			c.Findings = slices.Compact(c.Findings)
 		}
 		s.Patterns[name] = c

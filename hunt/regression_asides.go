@@ -1,13 +1,13 @@
 package hunt
 
 import (
-	"maps"
 	"slices"
 	"sync"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // asides collects the warnings of the neighbors of a saved plan. They run at the same time.
@@ -31,7 +31,7 @@ func (a *asides) add(o *outcome.Outcome) {
 func (a *asides) mayBeBugs(own *outcome.Outcome) (all []history.Warning) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for _, key := range slices.Sorted(maps.Keys(a.byKey)) {
+	for _, key := range sorting.Keys(a.byKey) {
 		w := a.byKey[key]
 		isSame := func(x history.Warning) bool { return x.Kind == w.Kind && x.Subject == w.Subject }
 		if warnings.IsOfProgram(w) && !slices.ContainsFunc(own.Warnings, isSame) {

@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/coverage"
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
 	"github.com/zoobreak/zoobreak/hunt/trial"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -425,7 +426,7 @@ func (r *Result) Table() (all []Told) {
 			all[i] = f
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Told) int {
+	sorting.Stable(all, func(a, b Told) int {
 		return cmp.Or(rank(a.Finding, a.Processes)-rank(b.Finding, b.Processes), place[a.Finding.Signature]-place[b.Finding.Signature])
 	})
 	return all
@@ -433,8 +434,8 @@ func (r *Result) Table() (all []Told) {
 
 // sort puts runs and findings into their order.
 func (r *Result) sort() {
-	slices.SortFunc(r.Runs, func(a, b Run) int { return r.order(a.Seed, a.Scenario, b.Seed, b.Scenario) })
-	slices.SortFunc(r.Findings, func(a, b Told) int {
+	sorting.Func(r.Runs, func(a, b Run) int { return r.order(a.Seed, a.Scenario, b.Seed, b.Scenario) })
+	sorting.Func(r.Findings, func(a, b Told) int {
 		return cmp.Or(r.order(a.Seed, a.Scenario, b.Seed, b.Scenario), cmp.Compare(a.Finding.Signature, b.Finding.Signature))
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/card"
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
 	"github.com/zoobreak/zoobreak/hunt/search"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -267,8 +268,8 @@ func (s *Summary) Endangered() (occurred, never []string) {
 			never = append(never, name)
 		}
 	}
-	slices.Sort(occurred)
-	slices.Sort(never)
+	sorting.Values(occurred)
+	sorting.Values(never)
 	return occurred, never
 }
 
@@ -279,7 +280,7 @@ func (s *Summary) NeverReached() (names []string) {
 			names = append(names, name)
 		}
 	}
-	slices.Sort(names)
+	sorting.Values(names)
 	return names
 }
 
@@ -299,7 +300,7 @@ func (s *Summary) conclude() {
 	}
 	s.Hollow = slices.Clone(s.gapsOfAll)
 	s.addGapsOfScenarios()
-	slices.Sort(s.Hollow)
+	sorting.Values(s.Hollow)
 }
 
 // explained returns the name of a checker, with what it checks for users of real processes, who have not chosen it.
@@ -329,6 +330,6 @@ func (s *Summary) gaps() (all []string) {
 		idle = []string{"no program declared anything, so the checks of declarations never had anything to examine"}
 	}
 	all = append(all, idle...)
-	slices.Sort(all)
+	sorting.Values(all)
 	return all
 }

@@ -2,7 +2,6 @@ package hunt
 
 import (
 	"cmp"
-	"maps"
 	"math"
 	"slices"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/search"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -122,17 +122,17 @@ func (s *Survey) addCost(x trial.Cost) {
 
 func (s *Survey) addTime(r reports.SlowRun) {
 	s.slowest = append(s.slowest, r)
-	slices.SortStableFunc(s.slowest, func(a, b reports.SlowRun) int { return cmp.Compare(b.WallNS, a.WallNS) })
+	sorting.Stable(s.slowest, func(a, b reports.SlowRun) int { return cmp.Compare(b.WallNS, a.WallNS) })
 	s.slowest = s.slowest[:min(len(s.slowest), slowestKept)]
 }
 
 // fill enters what was counted into a report.
 func (s *Survey) fill(c *reports.Campaign) {
 	c.Coverage, c.Slowest = s.coverage, s.slowest
-	for _, name := range slices.Sorted(maps.Keys(s.strategies)) {
+	for _, name := range sorting.Keys(s.strategies) {
 		c.Strategies = append(c.Strategies, s.strategies[name].Strategy)
 	}
-	for _, bin := range slices.Sorted(maps.Keys(s.costs)) {
+	for _, bin := range sorting.Keys(s.costs) {
 		c.Costs = append(c.Costs, s.costs[bin])
 	}
 }

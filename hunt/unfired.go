@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -46,7 +47,7 @@ func (x *Run) recordAsked(s *scenarios.Scenario, faults []outcome.FaultCount) {
 	if !maps.Equal(asked, x.Faults) {
 		x.Asked = asked
 	}
-	for _, kind := range slices.Sorted(maps.Keys(x.Faults)) {
+	for _, kind := range sorting.Keys(x.Faults) {
 		if t := x.Faults[kind]; t.Armed > 0 && t.Fired == 0 && asked[kind].Armed == 0 {
 			x.MissedDefaults = append(x.MissedDefaults, kind)
 		}

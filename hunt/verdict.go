@@ -1,11 +1,11 @@
 package hunt
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/declared"
 	"github.com/zoobreak/zoobreak/checkers/verdict"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // scenarioTally is what the verdict on one scenario of a hunt rests on.
@@ -91,7 +91,7 @@ func (s *Summary) whole() verdict.Result {
 
 func (s *Summary) resultOf(t *scenarioTally) verdict.Result {
 	r := verdict.Result{
-		Name: t.name, Runs: t.counts.Runs, Undecided: t.counts.Unknown, Violated: slices.Sorted(maps.Keys(t.violated)), Expected: t.expected,
+		Name: t.name, Runs: t.counts.Runs, Undecided: t.counts.Unknown, Violated: sorting.Keys(t.violated), Expected: t.expected,
 		Hollow: t.hollow, Missing: s.Missing, CutShort: s.Stopped == AtFinding, Warned: s.failingWarnings(t.name),
 		Blind: s.blindSpots(t.name), Accepted: s.acceptedIn(t.name),
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -128,7 +129,7 @@ func (s *Summary) warningsOfHunt() (all []reports.Warning) {
 // joinWarnings returns the union of warnings about whole hunts. It does not depend on their order.
 func joinWarnings(a, b []reports.Warning) []reports.Warning {
 	all := slices.Concat(a, b)
-	slices.SortFunc(all, func(a, b reports.Warning) int {
+	sorting.Func(all, func(a, b reports.Warning) int {
 		return cmp.Or(cmp.Compare(a.Scenario, b.Scenario), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Subject, b.Subject), bytes.Compare(encode(a), encode(b)))
 	})
 	return slices.CompactFunc(all, func(a, b reports.Warning) bool { return a.Scenario == b.Scenario && a.Same(b.Warning) })

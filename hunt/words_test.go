@@ -1,7 +1,6 @@
 package hunt_test
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // What fits on one screen.
@@ -100,7 +101,7 @@ func (t timeline) brief(f Finding, room, words int) (rows []row) {
 			lines -= strings.Count(r.Block, "\n") + 1
 		}
 	}
-	slices.SortFunc(rows, func(a, b row) int { return a.number - b.number })
+	sorting.Func(rows, func(a, b row) int { return a.number - b.number })
 	return rows
 }
 
@@ -129,7 +130,7 @@ func (t timeline) chief(room int) (chosen []int) {
 			chosen = append(chosen, i)
 		}
 	}
-	slices.SortFunc(chosen, func(i, j int) int { return t.events[i].standing - t.events[j].standing })
+	sorting.Func(chosen, func(i, j int) int { return t.events[i].standing - t.events[j].standing })
 	return chosen[:min(len(chosen), room)]
 }
 

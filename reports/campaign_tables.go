@@ -3,13 +3,12 @@ package reports
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"math"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -59,7 +58,7 @@ func (c *Campaign) FaultTable() Table {
 	t := Table{Head: []string{"fault", "planned", "fired", "had an effect", "refused"}, Notes: []string{
 		"A fault is refused if it is outside the fault model: it would do more damage than the service promises to survive.",
 	}}
-	for _, kind := range slices.Sorted(maps.Keys(c.Faults)) {
+	for _, kind := range sorting.Keys(c.Faults) {
 		f := c.Faults[kind]
 		t.add(kind, f.Armed, f.Fired, f.Mattered, f.Refused)
 	}
@@ -69,7 +68,7 @@ func (c *Campaign) FaultTable() Table {
 // MarkTable lists the rare branches that runs reached, or those that none did.
 func (c *Campaign) MarkTable(reached bool) Table {
 	t := Table{Head: []string{"branch", "seeds"}}
-	for _, name := range slices.Sorted(maps.Keys(c.Coverage.Marks)) {
+	for _, name := range sorting.Keys(c.Coverage.Marks) {
 		if n := c.Coverage.Marks[name]; n > 0 == reached {
 			t.add(name, n)
 		}

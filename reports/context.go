@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
 
@@ -71,7 +72,7 @@ func (n *narrator) isLibraryLine(e event) bool {
 // latest returns the last few operations, in the order of the timeline. Of several in a row that are alike it keeps the first, which
 // shows since when a client has been repeating itself.
 func (n *narrator) latest(events []event, most int) []event {
-	slices.SortStableFunc(events, comparePositions)
+	sorting.Stable(events, comparePositions)
 	events = tail(slices.CompactFunc(events, func(a, b event) bool {
 		return a.op.Client == b.op.Client && a.op.Name == b.op.Name && a.op.Status == b.op.Status && a.op.Session == b.op.Session
 	}), most)

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 )
 
@@ -87,7 +88,7 @@ func overtakingLines(a *recorded.Annotations, delay *history.Fact) (lines []stri
 		}
 	}
 	ranked, late := slices.Clone(all), delay.Guest.Delay.Thread
-	slices.SortStableFunc(ranked, func(x, y *recorded.Overtaking) int { return slices.Compare(closeness(y, late), closeness(x, late)) })
+	sorting.Stable(ranked, func(x, y *recorded.Overtaking) int { return slices.Compare(closeness(y, late), closeness(x, late)) })
 	var chosen []*recorded.Overtaking
 	for _, o := range ranked {
 		isAlike := func(c *recorded.Overtaking) bool {

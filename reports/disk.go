@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/internal/output"
 )
 
@@ -95,7 +96,7 @@ func lossLines(d *history.Disk, complaints string, most int) (lines []string) {
 		return 3
 	}
 	lost := slices.Clone(d.Lost)
-	slices.SortStableFunc(lost, func(a, b history.DiskLoss) int { return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(b.At, a.At)) })
+	sorting.Stable(lost, func(a, b history.DiskLoss) int { return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(b.At, a.At)) })
 	for i := range lost[:min(len(lost), most)] {
 		lines = append(lines, lossText(&lost[i]))
 	}

@@ -3,9 +3,9 @@ package reports
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Events tells everything that the history of a finding has, in order; Story is a choice of it.
@@ -23,7 +23,7 @@ func Events(f Finding) []Step {
 	for i := range t.log.Facts {
 		t.fact(&t.log.Facts[i])
 	}
-	slices.SortStableFunc(t.steps, func(a, b Step) int { return cmp.Compare(a.Pos, b.Pos) })
+	sorting.Stable(t.steps, func(a, b Step) int { return cmp.Compare(a.Pos, b.Pos) })
 	names := shortNames(t.log)
 	for i, s := range t.steps {
 		s.Text = names.Replace(s.Text)

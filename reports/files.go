@@ -2,10 +2,9 @@ package reports
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/net/pcapng"
 )
 
@@ -29,7 +28,7 @@ func (f Finding) fileLabel(file string) string {
 		return file
 	}
 	names := f.Outcome.History.End.HostNames
-	for _, process := range slices.Sorted(maps.Keys(names)) {
+	for _, process := range sorting.Keys(names) {
 		rest, found := strings.CutPrefix(file, strings.ReplaceAll(ClientName(process), " ", "-"))
 		if found && (rest == ".log" || strings.HasPrefix(rest, "/")) {
 			return names[process] + rest

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // named gives the processes of a step the names of their hosts.
@@ -34,7 +35,7 @@ func processesOf(h *history.Hosts) (all []int) {
 	if h == nil {
 		return nil
 	}
-	for _, server := range slices.Sorted(slices.Values(h.Servers)) {
+	for _, server := range sorting.Sorted(slices.Values(h.Servers)) {
 		all = append(all, history.ServerAsClient(server))
 	}
 	return append(all, h.Clients...)

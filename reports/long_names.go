@@ -2,11 +2,11 @@ package reports
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // How the name of a node is shortened.
@@ -27,13 +27,13 @@ func shortNames(log *history.Log) *strings.Replacer {
 			}
 		}
 	}
-	names := slices.DeleteFunc(slices.Sorted(maps.Keys(long)), func(s string) bool { return len(s) < longName })
+	names := slices.DeleteFunc(sorting.Keys(long), func(s string) bool { return len(s) < longName })
 	short, uses := map[string]string{}, map[string]int{}
 	for i, s := range names {
 		short[s] = cutWhereAlike(s, names[max(i-1, 0):min(i+2, len(names))])
 		uses[short[s]]++
 	}
-	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // one may begin with another
+	sorting.Stable(names, func(a, b string) int { return cmp.Compare(len(b), len(a)) }) // one may begin with another
 	var pairs []string
 	for _, s := range names {
 		if uses[short[s]] > 1 {
@@ -54,7 +54,7 @@ func cutWhereAlike(s string, others []string) string {
 		}
 		points = append(points, same)
 	}
-	slices.Sort(points)
+	sorting.Values(points)
 	var b strings.Builder
 	done := 0
 	for i := 1; i < len(points); i++ {

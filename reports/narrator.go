@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/traffic/protocol"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/net/capture"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
@@ -114,7 +115,7 @@ func (n *narrator) placeEvidence(f outcome.Finding) {
 	}
 	n.placeFacts()
 	n.placeFrames()
-	slices.Sort(n.places)
+	sorting.Values(n.places)
 	n.from, n.to = 0, math.MaxUint64
 	if len(n.places) > 0 {
 		n.from, n.to = n.firstGrant(n.places[0]), n.places[len(n.places)-1]

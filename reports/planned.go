@@ -2,9 +2,9 @@ package reports
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // maxPlanned is the most requests that a timeline about the servers adds to its evidence. Nearly all shrunk plans have fewer.
@@ -25,7 +25,7 @@ func (n *narrator) plannedOps() (events []event) {
 		}
 	}
 	// If there are too many, the last writes stay.
-	slices.SortStableFunc(events, func(a, b event) int { return cmp.Compare(writeRank(a.op), writeRank(b.op)) })
+	sorting.Stable(events, func(a, b event) int { return cmp.Compare(writeRank(a.op), writeRank(b.op)) })
 	return tail(events, maxPlanned)
 }
 

@@ -1,12 +1,12 @@
 package reports
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
 
@@ -96,7 +96,7 @@ func rankOfHit(hit, involved []int) rank {
 }
 
 func (n *narrator) violation(f outcome.Finding) cause.Violation {
-	v := cause.Violation{Facts: n.proof, Until: n.to, At: n.endOfStory(), Calls: n.peerCalls, Clients: slices.Sorted(maps.Keys(n.clients))}
+	v := cause.Violation{Facts: n.proof, Until: n.to, At: n.endOfStory(), Calls: n.peerCalls, Clients: sorting.Keys(n.clients)}
 	v.Stalled, v.Named, v.Complaints = n.isStall(), n.opAt(f.Cause), n.loggedFailures()
 	v.Hangs, v.Subject = slices.ContainsFunc(n.proof, isHang), n.subject
 	for i := range n.log.Ops {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // minRepeats is the least number of like steps that become one line.
@@ -44,7 +45,7 @@ func (n *narrator) foldRepeats(events []event) (kept []event) {
 	for i := range events {
 		ordered[i] = &events[i]
 	}
-	slices.SortStableFunc(ordered, func(a, b *event) int { return comparePositions(*a, *b) })
+	sorting.Stable(ordered, func(a, b *event) int { return comparePositions(*a, *b) })
 	gone, start := map[*event]bool{}, 0
 	for i := range len(ordered) + 1 {
 		if i == len(ordered) || n.standsAlone(ordered[i]) {

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -167,7 +168,7 @@ func (s *Scope) addChecks(examined map[string]int, declared outcome.Declared, re
 			}
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(others)) {
+	for _, name := range sorting.Keys(others) {
 		if examined[name] > 0 && !slices.Contains(serverChecks, name) {
 			add(cmp.Or(correct.Checker(name), "the check "+name), "a failure of another check")
 		}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/traffic/protocol"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // rank is how much a timeline needs an event: the lower, the more. Each source offers its events with a rank. They are
@@ -69,11 +70,11 @@ func (n *narrator) ranked(events []event) []event {
 		pos := max(e.pos, e.lastPos)
 		return max(pos, n.to) - min(pos, n.to)
 	}
-	slices.SortStableFunc(events, func(a, b event) int {
+	sorting.Stable(events, func(a, b event) int {
 		return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(distance(a), distance(b)), comparePositions(b, a))
 	})
 	withShares(events)
-	slices.SortStableFunc(events, func(a, b event) int { return cmp.Compare(a.rank, b.rank) })
+	sorting.Stable(events, func(a, b event) int { return cmp.Compare(a.rank, b.rank) })
 	for i := range events {
 		events[i].standing = i
 	}
@@ -99,7 +100,7 @@ func withShares(events []event) {
 			e.rank = max(e.rank, surplus)
 		}
 	}
-	slices.SortStableFunc(evidence, func(a, b *event) int { return comparePositions(*a, *b) })
+	sorting.Stable(evidence, func(a, b *event) int { return comparePositions(*a, *b) })
 	for i, e := range evidence {
 		if i > 0 && i <= len(evidence)-briefEvidence && e.Remark != causeMark {
 			e.rank = surplus
@@ -113,7 +114,7 @@ func (e *event) beginsFault() bool { return e.Fault && e.Nth > 0 && e.rank < asi
 // cut returns at most so many of the ranked events, up to a rank, in the order in which they happened.
 func cut(ranked []event, most int, worst rank) []event {
 	kept := slices.DeleteFunc(slices.Clone(ranked[:min(len(ranked), most)]), func(e event) bool { return e.rank > worst })
-	slices.SortStableFunc(kept, func(a, b event) int {
+	sorting.Stable(kept, func(a, b event) int {
 		return cmp.Or(comparePositions(a, b), cmp.Compare(a.At, b.At), cmp.Compare(a.offered, b.offered))
 	})
 	return kept

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 func isServerStep(f *history.Fact) bool {
@@ -42,7 +43,7 @@ func (n *narrator) serverSteps() (events []event) {
 			events = append(events, n.logLine(op))
 		}
 	}
-	slices.SortStableFunc(events, comparePositions)
+	sorting.Stable(events, comparePositions)
 	for i := max(0, len(events)-briefSteps); i < len(events); i++ { // the last ones come before further faults
 		events[i].rank = min(events[i].rank, major)
 	}

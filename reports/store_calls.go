@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/traffic/protocol"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 	"github.com/zoobreak/zoobreak/reports/internal/chain"
 )
@@ -177,7 +178,7 @@ func hasAnyWord(text string, words []string) bool {
 func (n *narrator) workOfVictims(told []event) (events []event) {
 	const most = 4
 	calls := slices.DeleteFunc(slices.Clone(told), func(e event) bool { return e.call == nil || e.rank > nearby })
-	slices.SortStableFunc(calls, func(a, b event) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(calls, func(a, b event) int { return cmp.Compare(a.At, b.At) })
 	for _, f := range n.index.Faults() {
 		from, to := -1, -1
 		for i, e := range calls {

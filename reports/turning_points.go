@@ -1,12 +1,12 @@
 package reports
 
 import (
-	"maps"
 	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
 
@@ -43,7 +43,7 @@ func (n *narrator) protagonists() []int {
 	if len(n.clients) > maxProtagonists {
 		return nil
 	}
-	return slices.Sorted(maps.Keys(n.clients))
+	return sorting.Keys(n.clients)
 }
 
 // changeOfSession returns the last handshake before a position by which a process replaced a session that the story is about, and

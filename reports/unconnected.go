@@ -2,11 +2,11 @@ package reports
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/net/capture"
 )
 
@@ -16,7 +16,7 @@ func (n *narrator) neverConnected(f Finding) string {
 	if n.topic != aboutProgram || len(n.stack) > 0 || n.race != nil || n.cause.Unconnected != nil {
 		return ""
 	}
-	for _, client := range slices.Sorted(maps.Keys(n.clients)) {
+	for _, client := range sorting.Keys(n.clients) {
 		if client <= 0 || n.hasConnected(client) {
 			continue
 		}

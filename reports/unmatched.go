@@ -1,12 +1,12 @@
 package reports
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // maxClasses is how many classes of requests a message lists.
@@ -25,7 +25,7 @@ func UnmatchedSelectors(o *outcome.Outcome) string {
 		return ""
 	}
 	// The other targets are states of a client, such as "holder", which have no path.
-	classes := slices.DeleteFunc(slices.Sorted(maps.Keys(o.Aimed)), func(target string) bool { return !strings.Contains(target, ":") })
+	classes := slices.DeleteFunc(sorting.Keys(o.Aimed), func(target string) bool { return !strings.Contains(target, ":") })
 	had := "the run had no class of requests"
 	if more := len(classes) - maxClasses; more > 0 {
 		classes = append(classes[:maxClasses], "and "+printable.Count(more, "other"))

@@ -1,7 +1,6 @@
 package reports
 
 import (
-	"maps"
 	"slices"
 	"time"
 
@@ -9,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/traffic/protocol"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/net/capture"
 )
 
@@ -29,7 +29,7 @@ func (n *narrator) clientTraffic() (events []event) {
 		events = append(events, n.eventBetween(lost.client, lost.stop.At, n.words.lostText(lost)))
 		calls = append(calls, tail(n.callsBefore(lost.client, lost.stop.At), 1)...)
 	}
-	for _, client := range slices.Sorted(maps.Keys(n.clients)) {
+	for _, client := range sorting.Keys(n.clients) {
 		if client > 0 && n.isWait() {
 			calls = append(calls, tail(n.callsBefore(client, n.endOfStory()), lastCalls)...)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -137,7 +138,7 @@ func (p *Plan) takeOps(earlier, later []workloads.Op, from clock.Span) {
 			p.Ops = append(p.Ops, op)
 		}
 	}
-	slices.SortStableFunc(p.Ops, func(a, b workloads.Op) int { return a.Client - b.Client })
+	sorting.Stable(p.Ops, func(a, b workloads.Op) int { return a.Client - b.Client })
 }
 
 // nameOf is what tells a write from others: the first word of its value. More may follow, such as the rank of an element.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
@@ -95,7 +96,7 @@ func (d *draft) setFaults(drawn patterns.Drawn) {
 		gate.Contract.Menu.Session = max(s.Faults.Session, time.Duration(p.Session))
 	}
 	p.Faults, p.Lasting = gate.Pass(p.Noise[0].Key, drawn.Faults), drawn.Lasting
-	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 	if drawn.Ops != nil {
 		p.Ops = drawn.Ops
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/faults/planner"
 	"github.com/zoobreak/zoobreak/scenarios/internal/aim"
@@ -180,7 +181,7 @@ func (d *draft) aimAtActivity(seen aim.Activity) {
 		w.Earliest = w.From
 	}
 	p.Faults = w.Aim(p.Faults, aimsAtActivity, p.Noise[0].Key)
-	slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 	d.restrict()
 }
 

@@ -1,12 +1,12 @@
 package scenarios
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
@@ -17,7 +17,7 @@ func Secrets(s *Scenario, out *outcome.Outcome) *secret.Set {
 	}
 	var found []string
 	texts := s.argumentTexts()
-	for _, role := range slices.Sorted(maps.Keys(out.Masked)) {
+	for _, role := range sorting.Keys(out.Masked) {
 		for _, span := range out.Masked[role] {
 			if 0 <= span[0] && span[0] < span[1] && span[1] <= len(texts[role]) { // the outcome may be from a file
 				found = append(found, texts[role][span[0]:span[1]])
@@ -96,7 +96,7 @@ type givenValues struct {
 func (g *givenValues) add(role string, c Command) {
 	g.public = append(g.public, role)
 	g.values = append(append(g.values, secret.FromCommand(c.Args)), secret.FromEnvironment(c.Env)...)
-	for _, name := range slices.Sorted(maps.Keys(c.Files)) {
+	for _, name := range sorting.Keys(c.Files) {
 		g.values = append(g.values, secret.Value{Text: c.Files[name], Source: secret.Written})
 	}
 	for _, spec := range c.Containers {

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/node/sasl"
 	"github.com/zoobreak/zoobreak/scenarios/internal/simserver"
@@ -146,7 +147,7 @@ func Reconfig() *Scenario {
 	s.Ops = func(key rng.Key, client int) []workloads.Op {
 		ops := workloads.DrawWrites(key, client, 40, s.Duration)
 		ops = append(ops, workloads.DrawReconfigs(key.Of("reconfig"), client, s.Servers, 5, s.Duration)...)
-		slices.SortStableFunc(ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) })
+		sorting.Stable(ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) })
 		return ops
 	}
 	return s

@@ -3,20 +3,20 @@ package workloads
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
 // API is a program that calls every method of client.Client, each operation in a task of its own. Like Calls, it promises
 // nothing: the client's contract is what is checked.
 func API() *Program {
-	return &Program{Verbs: slices.Sorted(maps.Keys(methods)), Run: func(p *Process) {
+	return &Program{Verbs: sorting.Keys(methods), Run: func(p *Process) {
 		u := &caller{p, p.Client}
 		var begun []client.Task
 		for op, ok := p.Next(context.Background()); ok; op, ok = p.Next(context.Background()) {
@@ -180,7 +180,7 @@ func (u use) invalid() {
 // and its own share of deadlines.
 func DrawAPI(key rng.Key, clients int, over time.Duration) (ops []Op) {
 	verbs := []string{"api.create", "api.create", "api.set", "api.delete"}
-	for _, verb := range slices.Sorted(maps.Keys(methods)) {
+	for _, verb := range sorting.Keys(methods) {
 		if k := key.Of(verb); k.Chance(1, 2) {
 			verbs = append(verbs, slices.Repeat([]string{verb}, weight(k, verb))...)
 		}

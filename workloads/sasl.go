@@ -5,8 +5,9 @@ import (
 	"crypto/md5"
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // SASLSuperUser is the SASL user whom no ACL restricts, in the plans that have SASL.
@@ -51,7 +52,7 @@ var logins = map[string]Login{
 }
 
 // Logins returns the values that the verb sasl can have.
-func Logins() []string { return slices.Sorted(maps.Keys(logins)) }
+func Logins() []string { return sorting.Keys(logins) }
 
 // LoginOf returns the login with a name of Logins.
 func LoginOf(name string) Login { return logins[name] }
@@ -72,7 +73,7 @@ func (l Login) Respond(challenge []byte) []byte {
 	}
 	response := md5.Sum(fmt.Appendf(nil, "%x:%s:%s:%s:auth:%x", md5.Sum([]byte(a1)), d["nonce"], d["nc"], d["cnonce"], md5.Sum([]byte("AUTHENTICATE:"+d["digest-uri"]))))
 	token := fmt.Appendf(nil, "response=%x", response)
-	for _, key := range slices.Sorted(maps.Keys(d)) {
+	for _, key := range sorting.Keys(d) {
 		if d[key] != "" {
 			token = fmt.Appendf(token, `,%s="%s"`, key, strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(d[key]))
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/regression"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
@@ -79,7 +80,7 @@ func capturesOf(program func(*Process)) *captures {
 }
 
 func sortedUnion(a, b []string) []string {
-	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
+	return slices.Compact(sorting.Sorted(slices.Values(slices.Concat(a, b))))
 }
 
 func (c *captures) areOfPackage(names []string) bool {

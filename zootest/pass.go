@@ -3,7 +3,6 @@ package zootest
 import (
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -67,7 +67,7 @@ func inFull(s hunt.Summary) string {
 		printable.Fprintf(&b, "\n   never  %s", correct.Preconditions(never))
 	}
 	b.WriteString("\nFaults, and how often each had an effect:")
-	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
+	for _, kind := range sorting.Keys(s.Faults) {
 		printable.Fprintf(&b, "\n  %6d  %s", s.Faults[kind].Mattered, kind)
 	}
 	return b.String() + "\n" + verdictCard(s)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/goclient"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -66,7 +67,7 @@ func spread(ops []workloads.Op, key rng.Key, duration time.Duration) []workloads
 	for i := range times {
 		times[i] = time.Duration(r.Float64() * float64(duration)).Truncate(time.Millisecond)
 	}
-	slices.Sort(times)
+	sorting.Values(times)
 	for i, at := range times {
 		ops[i].At = clock.Span(at)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // raceRule is broken by a run in which the race detector reports a race.
@@ -107,7 +108,7 @@ func raceFinding(log string) *outcome.Finding {
 			functions = append(functions, path.Base(f.function))
 		}
 	}
-	slices.Sort(functions) // which access comes first depends on the schedule
+	sorting.Values(functions) // which access comes first depends on the schedule
 	return &outcome.Finding{
 		Checker: "test", Rule: raceRule, Class: outcome.Bug,
 		Signature: raceRule + ": in " + strings.Join(slices.Compact(functions), " and "),

@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -18,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/hunt/reportdir"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
 	"github.com/zoobreak/zoobreak/sim/guest"
@@ -141,7 +140,7 @@ func (h *goTest) logMatrix(s hunt.Summary, reported ...hunt.Found) {
 
 // attributes are for who reads the output of go test -json.
 func (h *goTest) attributes(all map[string]string) {
-	for _, name := range slices.Sorted(maps.Keys(all)) {
+	for _, name := range sorting.Keys(all) {
 		h.t.Attr("zoobreak."+name, printable.Line(all[name]))
 	}
 }

@@ -1,10 +1,10 @@
 package zootest
 
 import (
-	"maps"
 	"os"
-	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Workers and clients execute the test up to its hunt again, so they start with the environment that the test process had at its
@@ -16,12 +16,12 @@ var initialEnvironment = os.Environ()
 // changedVariables describes, with those prefixes, how the environment differs from the initial one.
 func changedVariables() (changes []string) {
 	before, now := byName(initialEnvironment), byName(os.Environ())
-	for _, name := range slices.Sorted(maps.Keys(now)) {
+	for _, name := range sorting.Keys(now) {
 		if old, was := before[name]; !was || old != now[name] {
 			changes = append(changes, setPrefix+name+"="+now[name])
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(before)) {
+	for _, name := range sorting.Keys(before) {
 		if _, is := now[name]; !is {
 			changes = append(changes, unsetPrefix+name+"=")
 		}

@@ -2,7 +2,6 @@ package contract
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"time"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Name is the checker's.
@@ -69,7 +69,7 @@ func Checker(cfg Config) checkers.Checker {
 		for _, s := range steps(e.Log) {
 			c.take(s)
 		}
-		for _, id := range slices.Sorted(maps.Keys(c.clients)) {
+		for _, id := range sorting.Keys(c.clients) {
 			c.clients[id].advance(moment{at: c.d.End})
 		}
 	})
@@ -117,7 +117,7 @@ func steps(l *history.Log) (all []step) {
 			all = append(all, step{moment: moment{f.Seq, f.At}, client: f.Client})
 		}
 	}
-	slices.SortFunc(all, func(a, b step) int { return cmp.Compare(a.seq, b.seq) })
+	sorting.Func(all, func(a, b step) int { return cmp.Compare(a.seq, b.seq) })
 	return all
 }
 

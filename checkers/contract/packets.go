@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -176,5 +177,5 @@ func sameResult(p history.Part, r wire.Result) bool {
 }
 
 func sameNames(sorted, names []string) bool {
-	return slices.Equal(sorted, slices.Sorted(slices.Values(names)))
+	return slices.Equal(sorted, sorting.Sorted(slices.Values(names)))
 }

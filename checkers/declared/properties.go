@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // A program that puts ids into its names has any number of properties. These bound what a hunt keeps and shows.
@@ -55,7 +56,7 @@ func WithoutNumbers(path string) string { return number.ReplaceAllLiteralString(
 // SumPaths returns one entry for each shape, sorted. A shape is missing only if it is in every list that has it.
 func SumPaths(lists ...[]recorded.NamedPath) (sum []recorded.NamedPath) {
 	all := slices.Concat(lists...)
-	slices.SortFunc(all, func(a, b recorded.NamedPath) int {
+	sorting.Func(all, func(a, b recorded.NamedPath) int {
 		return cmp.Or(cmp.Compare(a.Shape, b.Shape), cmp.Compare(a.Missing, b.Missing))
 	})
 	for _, named := range all {
@@ -63,7 +64,7 @@ func SumPaths(lists ...[]recorded.NamedPath) (sum []recorded.NamedPath) {
 			sum = append(sum, recorded.NamedPath{Shape: named.Shape, Missing: named.Missing})
 		}
 		last := &sum[len(sum)-1]
-		existed := slices.Compact(slices.Sorted(slices.Values(slices.Concat(last.Existed, named.Existed))))
+		existed := slices.Compact(sorting.Sorted(slices.Values(slices.Concat(last.Existed, named.Existed))))
 		last.Existed = existed[:min(len(existed), maxPaths)]
 	}
 	return sum[:min(len(sum), maxPaths)]

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // The times of a run that shows the habits.
@@ -46,7 +47,7 @@ func (t *Traffic) Learn(since clock.Instant) (all []Habit) {
 			all = append(all, h)
 		}
 	}
-	slices.SortFunc(all, func(a, b Habit) int { return a.compare(b.Class) })
+	sorting.Func(all, func(a, b Habit) int { return a.compare(b.Class) })
 	for i, h := range all {
 		all[i].Personal = slices.ContainsFunc(all, func(other Habit) bool { return t.differByProcess(h.Class, other.Class) })
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -78,7 +79,7 @@ func (t *Traffic) read(log *history.Log, roles Roles) *Traffic {
 }
 
 func sortByTime(all []sighting) {
-	slices.SortStableFunc(all, func(a, b sighting) int { return int(a.from.Sub(b.from)) })
+	sorting.Stable(all, func(a, b sighting) int { return int(a.from.Sub(b.from)) })
 }
 
 func (t *Traffic) classes() []Class { return slices.SortedFunc(maps.Keys(t.seen), Class.compare) }

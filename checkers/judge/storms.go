@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/lib/logline"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // A service that logs one error for each refused request works at the pace of its load. One that retries without a pause
@@ -104,7 +105,7 @@ func (j *judge) stormOf(x recorded.RepeatedError) storm {
 			s.successes = append(s.successes, c.at)
 		}
 	}
-	slices.Sort(s.successes)
+	sorting.Values(s.successes)
 	s.backToBack = j.backToBack(x)
 	return s
 }

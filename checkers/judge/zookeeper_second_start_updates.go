@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -55,7 +56,7 @@ func goesBack(updates []update) bool {
 	for _, u := range updates {
 		values = append(values, u.data)
 	}
-	slices.Sort(values)
+	sorting.Values(values)
 	return len(slices.Compact(values)) < len(updates)
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // TokensRule is the rule of Tokens.
@@ -28,7 +29,7 @@ func Tokens() Checker {
 				grants = append(grants, op)
 			}
 		}
-		slices.SortStableFunc(grants, func(a, b *history.Op) int { return cmp.Compare(held.Requested(a), held.Requested(b)) })
+		sorting.Stable(grants, func(a, b *history.Op) int { return cmp.Compare(held.Requested(a), held.Requested(b)) })
 		r.Examined(len(grants))
 		r.Threat(TokensRule.Threat, len(e.FaultSpans()))
 		checkTokens(r, grants)

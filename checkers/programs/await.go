@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // stall is a lock, an election, a barrier or a queue that makes no progress. It contradicts a rule once it has lasted.
@@ -125,7 +126,7 @@ func Contenders(l *history.Log, now clock.Instant) (clients []int) {
 		}
 		clients = append(clients, m.followers()...)
 	})
-	slices.Sort(clients)
+	sorting.Values(clients)
 	return slices.Compact(clients)
 }
 

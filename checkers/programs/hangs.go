@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -75,7 +76,7 @@ func (x *run) hangs(c *held.Census, r *checkers.Result) (all []hang) {
 			all = append(all, h)
 		}
 	}
-	slices.SortFunc(all, func(a, b hang) int { return strings.Compare(a.shape, b.shape) })
+	sorting.Func(all, func(a, b hang) int { return strings.Compare(a.shape, b.shape) })
 	return all
 }
 
@@ -175,7 +176,7 @@ func (x *run) turns() (turns, waits int) {
 			releases = append(releases, op.Return)
 		}
 	}
-	slices.Sort(releases)
+	sorting.Values(releases)
 	for i := range x.Ops {
 		op := &x.Ops[i]
 		if op.Kind != history.Acquire || op.Status != history.OK {

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -91,7 +92,7 @@ func failedAttempts(g *held.Process, requests []*history.Op, from, to uint64) (a
 			all = append(all, attempt{op.Call, op.CallAt, "its handshakes fail", "the connection ended during the handshake"})
 		}
 	}
-	slices.SortFunc(all, func(a, b attempt) int { return cmp.Compare(a.position, b.position) })
+	sorting.Func(all, func(a, b attempt) int { return cmp.Compare(a.position, b.position) })
 	return all
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -28,7 +29,7 @@ func (t *tree) nodes(under wire.Path) (all []*history.Fact) {
 			}
 		}
 	}
-	slices.SortFunc(all, func(a, b *history.Fact) int { return strings.Compare(string(a.Path), string(b.Path)) })
+	sorting.Func(all, func(a, b *history.Fact) int { return strings.Compare(string(a.Path), string(b.Path)) })
 	return all
 }
 

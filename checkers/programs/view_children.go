@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -137,7 +138,7 @@ func (d *ledger) checkAlone(view *history.Fact, child wire.Path, t *tree) *misma
 	if shows(view, child) {
 		names = append(names, child.Base())
 	}
-	slices.Sort(names)
+	sorting.Values(names)
 	alone := *view
 	alone.Guest = &history.Guest{Children: names}
 	return checkChildren(d, &alone, t)

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -214,7 +215,7 @@ func (m *moment) triesSince(since clock.Instant) (all []try) {
 		}
 	}
 	all = slices.DeleteFunc(all, func(t try) bool { return m.ignores(t.client) })
-	slices.SortStableFunc(all, func(a, b try) int { return cmp.Compare(a.at, b.at) })
+	sorting.Stable(all, func(a, b try) int { return cmp.Compare(a.at, b.at) })
 	return all
 }
 

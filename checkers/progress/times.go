@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Interval is a stretch of virtual time. To is clock.Never if it does not end.
@@ -21,7 +22,7 @@ type Times []Interval
 // Union returns the instants that are in any of the lists. The lists need not be sorted.
 func Union(lists ...[]Interval) (t Times) {
 	all := slices.Concat(lists...)
-	slices.SortFunc(all, func(a, b Interval) int { return cmp.Compare(a.From, b.From) })
+	sorting.Func(all, func(a, b Interval) int { return cmp.Compare(a.From, b.From) })
 	for _, i := range all {
 		if last := len(t) - 1; last >= 0 && i.From <= t[last].To {
 			t[last].To = max(t[last].To, i.To)
@@ -86,8 +87,8 @@ func AtLeast(n int, all []Interval) Times {
 			starts, ends = append(starts, i.From), append(ends, i.To)
 		}
 	}
-	slices.Sort(starts)
-	slices.Sort(ends)
+	sorting.Values(starts)
+	sorting.Values(ends)
 	var found []Interval
 	for i := n - 1; i < len(starts); i++ { // i+1 have begun, so n are open until i+2-n have ended
 		found = append(found, Interval{starts[i], ends[i+1-n]})

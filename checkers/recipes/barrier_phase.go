@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Phase judges double barriers, round by round.
@@ -16,7 +17,7 @@ func Phase() checkers.Checker {
 	return checkers.New(phaseChecker, of(phaseChecker), func(e *checkers.Evidence, r *checkers.Result) {
 		healed, _ := calm(e)
 		for _, ops := range asked(e, r, "enter", "leave") {
-			slices.SortStableFunc(ops, func(a, b *history.Op) int { return cmp.Compare(a.Value, b.Value) })
+			sorting.Stable(ops, func(a, b *history.Op) int { return cmp.Compare(a.Value, b.Value) })
 			for len(ops) > 0 {
 				later := slices.IndexFunc(ops, func(op *history.Op) bool { return op.Value > ops[0].Value })
 				if later < 0 {
@@ -120,7 +121,7 @@ func (p *phase) ends() {
 		}
 		inside = append(inside, s)
 	}
-	slices.SortFunc(inside, func(a, b stay) int { return cmp.Compare(a.from, b.from) })
+	sorting.Func(inside, func(a, b stay) int { return cmp.Compare(a.from, b.from) })
 	for _, op := range p.all("leave") {
 		if op.Status != history.OK {
 			continue

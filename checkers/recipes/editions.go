@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Value judges values of which every change writes another number, and names the edition that it
@@ -50,7 +51,7 @@ func (v *editions) changes(ops []*history.Op) {
 // reads judges that what is read was written, and is no older than what was answered before.
 func (v *editions) reads(ops []*history.Op) {
 	ended := slices.Clone(ops)
-	slices.SortFunc(ended, func(a, b *history.Op) int { return cmp.Compare(checkers.End(a), checkers.End(b)) })
+	sorting.Func(ended, func(a, b *history.Op) int { return cmp.Compare(checkers.End(a), checkers.End(b)) })
 	oldest, since := int64(0), uint64(0)
 	for _, op := range ops {
 		for ; ended[0].Return != 0 && ended[0].Return < op.Call; ended = ended[1:] {

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -113,7 +114,7 @@ func counts(e *checkers.Evidence) (all [][]*history.Op) {
 		all[at] = append(all[at], op)
 	}
 	for _, ops := range all {
-		slices.SortStableFunc(ops, func(a, b *history.Op) int { return cmp.Compare(a.Zxid, b.Zxid) })
+		sorting.Stable(ops, func(a, b *history.Op) int { return cmp.Compare(a.Zxid, b.Zxid) })
 	}
 	return all
 }
@@ -192,7 +193,7 @@ func tells(e *checkers.Evidence) (all []*history.Op) {
 			all = append(all, op)
 		}
 	}
-	slices.SortFunc(all, func(a, b *history.Op) int { return cmp.Compare(a.Return, b.Return) })
+	sorting.Func(all, func(a, b *history.Op) int { return cmp.Compare(a.Return, b.Return) })
 	return all
 }
 

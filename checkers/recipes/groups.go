@@ -1,7 +1,6 @@
 package recipes
 
 import (
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -10,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -110,7 +110,7 @@ func (v *views) members(group wire.Path, at wire.Zxid) (names []string) {
 			names = append(names, nameOf(client))
 		}
 	}
-	slices.Sort(names)
+	sorting.Values(names)
 	return slices.Compact(names)
 }
 
@@ -120,7 +120,7 @@ func nameOf(client int) string { return string(rune('A' + client - 1)) }
 // nobody else.
 func (v *views) settled() {
 	healed, end := calm(v.Evidence)
-	for _, client := range slices.Sorted(maps.Keys(v.latest)) {
+	for _, client := range sorting.Keys(v.latest) {
 		op := v.latest[client]
 		if _, died := v.Died.After(client, op.Call); died || healed == 0 || end.Sub(healed) < Patience {
 			continue
@@ -169,6 +169,6 @@ func (v *views) believers(group string, end clock.Instant) (names []string, move
 			names = append(names, nameOf(h.Acquire.Client))
 		}
 	}
-	slices.Sort(names)
+	sorting.Values(names)
 	return slices.Compact(names), false
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // The checkers of locks that one client holds at a time.
@@ -134,7 +135,7 @@ func (g *grace) removed(acquire *history.Op, node *checkers.Ephemeral) bool {
 
 // byToken returns beliefs in the order in which the service gave what is held.
 func byToken(all []*checkers.Hold) []*checkers.Hold {
-	slices.SortStableFunc(all, func(a, b *checkers.Hold) int { return cmp.Compare(a.Acquire.Token, b.Acquire.Token) })
+	sorting.Stable(all, func(a, b *checkers.Hold) int { return cmp.Compare(a.Acquire.Token, b.Acquire.Token) })
 	return all
 }
 

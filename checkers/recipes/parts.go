@@ -1,8 +1,6 @@
 package recipes
 
 import (
-	"maps"
-	"slices"
 	"strings"
 	"time"
 
@@ -10,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // The checker of sets that are divided among members, and its rules.
@@ -97,7 +96,7 @@ func (p *division) fair(dir string, parts int, end clock.Instant) {
 	if members == 0 || !inDetail(p.Log) {
 		return
 	}
-	for _, client := range slices.Sorted(maps.Keys(held)) {
+	for _, client := range sorting.Keys(held) {
 		if share := (parts + members - 1) / members; len(held[client]) > share {
 			p.Find(OwnedRule, "more than a fair share", outcome.Bug, held[client], "%s has %d of the %d parts of %s in the end, although there are %d members", checkers.ClientName(client), len(held[client]), parts, dir, members)
 		}

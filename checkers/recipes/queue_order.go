@@ -2,12 +2,12 @@ package recipes
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Order judges that elements come in the order in which they were put, among those of one rank, and
@@ -24,7 +24,7 @@ func Order() checkers.Checker {
 			}
 			ranks[x.put.Version] = append(ranks[x.put.Version], x)
 		}
-		for _, rank := range slices.Sorted(maps.Keys(ranks)) {
+		for _, rank := range sorting.Keys(ranks) {
 			q.judgeFIFO(r, ranks[rank])
 		}
 	})
@@ -35,8 +35,8 @@ func Order() checkers.Checker {
 // order of time is enough.
 func (q *queue) judgeFIFO(r *checkers.Result, elements []*element) {
 	before := slices.DeleteFunc(slices.Clone(elements), func(x *element) bool { return x.put.Status != history.OK || q.touched(x) })
-	slices.SortFunc(before, func(a, b *element) int { return cmp.Compare(a.put.Return, b.put.Return) })
-	slices.SortFunc(elements, func(a, b *element) int { return cmp.Compare(a.put.Call, b.put.Call) })
+	sorting.Func(before, func(a, b *element) int { return cmp.Compare(a.put.Return, b.put.Return) })
+	sorting.Func(elements, func(a, b *element) int { return cmp.Compare(a.put.Call, b.put.Call) })
 	var last *element
 	for _, x := range elements {
 		for ; len(before) > 0 && before[0].put.Return < x.put.Call; before = before[1:] {

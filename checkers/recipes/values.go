@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 const (
@@ -93,7 +94,7 @@ func (c *counter) answered(order func(a, b *history.Op) int) (all []*history.Op)
 			all = append(all, op)
 		}
 	}
-	slices.SortFunc(all, order)
+	sorting.Func(all, order)
 	return all
 }
 

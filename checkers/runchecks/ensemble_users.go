@@ -1,7 +1,6 @@
 package runchecks
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // EnsembleUsers has the processes that may use a ZooKeeper beside the user's servers, by their numbers in the history.
@@ -97,7 +97,7 @@ func (users EnsembleUsers) doubtful(log *history.Log) map[int]bool {
 		}
 	}
 	all := map[int]bool{}
-	for _, process := range slices.Sorted(maps.Keys(users)) {
+	for _, process := range sorting.Keys(users) {
 		if u := users[process]; u.Logged || !declares[u.Role] || twoTrees && process < 0 {
 			all[process] = true
 		}

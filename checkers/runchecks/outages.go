@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // outage is a server that does not work again before the run ends.
@@ -28,7 +29,7 @@ func (roles Roles) outages(log *history.Log) (all []outage) {
 			all = append(all, o)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b outage) int { return cmp.Compare(a.since, b.since) })
+	sorting.Stable(all, func(a, b outage) int { return cmp.Compare(a.since, b.since) })
 	return all
 }
 

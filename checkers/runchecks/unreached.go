@@ -2,11 +2,10 @@ package runchecks
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // UnconnectedRoles warns about each role of clients whose attempts to connect all fail. Roles has the role of each client.
@@ -24,7 +23,7 @@ func UnconnectedRoles(facts []history.Fact, roles map[int]string) (all []history
 			early[role] = f.Guest
 		}
 	}
-	for _, role := range slices.Sorted(maps.Keys(early)) {
+	for _, role := range sorting.Keys(early) {
 		if dial := early[role]; !connected[role] {
 			all = append(all, history.Warning{
 				Kind: warnings.ServersUnreached, Subject: "role " + role,

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // UnsharedLocks returns those warnings, for a run that has been judged. Clients that have used a volume can share
@@ -46,10 +47,10 @@ func privateLockNames(log *history.Log) []string {
 		attempts[op.Client]++
 	}
 	const repeatedly = 3 // clients that choose among several locks can miss each other in fewer attempts
-	if len(owners) == 0 || len(owners) != len(attempts) || slices.Sorted(maps.Values(attempts))[0] < repeatedly {
+	if len(owners) == 0 || len(owners) != len(attempts) || sorting.Sorted(maps.Values(attempts))[0] < repeatedly {
 		return nil
 	}
-	return slices.Sorted(maps.Keys(owners))
+	return sorting.Keys(owners)
 }
 
 // overlapInIsolation reports whether the evidence is the first two acquisitions of a run, and no connection came before them.

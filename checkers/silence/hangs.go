@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -120,6 +121,6 @@ func (m moment) pathsDuring(process int, end *history.Fact) (paths []wire.Path) 
 			paths = append(paths, op.Path, op.Path.Parent())
 		}
 	}
-	slices.Sort(paths)
+	sorting.Values(paths)
 	return slices.Compact(paths)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Suspect is a violation for which a correct program might have a reason.
@@ -59,7 +60,7 @@ func newSuspect(rule, shape string, process int, evidence ...uint64) Suspect {
 	r := rules[slices.IndexFunc(rules, func(r checkers.Rule) bool { return r.ID == rule })]
 	f := outcome.Finding{
 		Checker: r.Checker, Rule: rule, Class: outcome.Bug, Signature: signatureOf(rule, shape), Quote: r.Quote,
-		Evidence: slices.Compact(slices.Sorted(slices.Values(evidence))),
+		Evidence: slices.Compact(sorting.Sorted(slices.Values(evidence))),
 	}
 	return Suspect{Finding: f, Kind: recorded.Progress, Process: process}
 }

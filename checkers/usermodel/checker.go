@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/gojson"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // RuleID is the rule of every user's model.
@@ -113,11 +114,11 @@ func (c *Checker) partitions(log *history.Log) (parts [][]*call, err error) {
 			part = append(part, &call{calls[o.Call], o.Input, o.Output})
 		}
 		if len(part) > 0 {
-			slices.SortFunc(part, byCall)
+			sorting.Func(part, byCall)
 			parts = append(parts, part)
 		}
 	}
-	slices.SortFunc(parts, func(a, b []*call) int { return byCall(a[0], b[0]) }) // Partition usually iterates over a map
+	sorting.Func(parts, func(a, b []*call) int { return byCall(a[0], b[0]) }) // Partition usually iterates over a map
 	return parts, nil
 }
 

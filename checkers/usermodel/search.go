@@ -10,6 +10,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // stepBudget bounds one search in steps of the model, so that a history has the same verdict on a slow machine.
@@ -19,7 +20,7 @@ const stepBudget = 2_000_000
 // A prefix of a linearizable history is linearizable, so bisection finds the call.
 func (c *Checker) blame(part []*call) (*call, error) {
 	returned := slices.DeleteFunc(slices.Clone(part), func(x *call) bool { return x.Status != history.OK })
-	slices.SortFunc(returned, func(a, b *call) int { return cmp.Compare(a.Return, b.Return) })
+	sorting.Func(returned, func(a, b *call) int { return cmp.Compare(a.Return, b.Return) })
 	fails := func(i int) bool { return !c.newSearch(part, returned[i].Return).run() }
 	if len(returned) == 0 || !fails(len(returned)-1) {
 		return nil, nil

@@ -1,11 +1,11 @@
 package verdict
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Tested is how much the runs of a hunt have tested.
@@ -67,7 +67,7 @@ func (r Result) Gaps(checkers ...string) (all []Gap) {
 	if r.Tested.Conclusive == 0 {
 		all = append(all, Gap{Kind: NoConclusiveRun})
 	}
-	used := slices.Sorted(maps.Keys(r.Tested.Examined))
+	used := sorting.Keys(r.Tested.Examined)
 	for _, name := range slices.Concat(used, without(checkers, used)) {
 		if r.Tested.Examined[name] == 0 {
 			all = append(all, Gap{IdleChecker, name})

@@ -2,10 +2,10 @@ package verdict
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -57,11 +57,11 @@ func (u Unfired) String() string {
 // although the scenario has them among its defaults.
 func (f Faults) Unfired(alsoAsked ...fault.Kind) (all []Unfired) {
 	kinds, anyFired := slices.Clone(alsoAsked), false
-	for _, kind := range slices.Sorted(maps.Keys(f.All)) {
+	for _, kind := range sorting.Keys(f.All) {
 		kinds = append(kinds, fault.Kind(kind))
 		anyFired = anyFired || f.All[kind].Fired > 0
 	}
-	slices.Sort(kinds)
+	sorting.Values(kinds)
 	for _, kind := range slices.Compact(kinds) {
 		total, asked := f.All[string(kind)], f.Asked[string(kind)]
 		u := Unfired{Kind: kind, Totals: total, Asked: slices.Contains(alsoAsked, kind)}
@@ -93,7 +93,7 @@ const enoughPlanned = 16
 
 // Missed returns those requests, by name. One whose faults never fired is left to Unfired.
 func (f Faults) Missed() (all []Missed) {
-	for _, name := range slices.Sorted(maps.Keys(f.Requests)) {
+	for _, name := range sorting.Keys(f.Requests) {
 		t := f.Requests[name]
 		if t.Armed >= enoughPlanned && t.Fired > 0 && 2*t.Fired < t.Armed {
 			all = append(all, Missed{name, t})

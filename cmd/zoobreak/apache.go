@@ -2,7 +2,6 @@ package main
 
 import (
 	"cmp"
-	"maps"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -13,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/apache"
@@ -28,7 +28,7 @@ func isApache(name string) bool { return apacheScenarios[name] != nil }
 
 // describeApache returns those scenarios, which are listed without Java too.
 func describeApache() (all []*scenarios.Scenario) {
-	for _, name := range slices.Sorted(maps.Keys(apacheScenarios)) {
+	for _, name := range sorting.Keys(apacheScenarios) {
 		s, _ := apacheScenarios[name]()
 		all = append(all, s)
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/host/container/store"
 )
@@ -84,7 +85,7 @@ func suggestWorkload(w io.Writer, s *scenarios.Scenario) {
 // changedImages says how the images of a scenario differ from those that a finding ran.
 func changedImages(s *scenarios.Scenario, r *hunt.Saved) (notes []string) {
 	now := s.System.Digests()
-	for _, name := range slices.Sorted(maps.Keys(r.Images)) {
+	for _, name := range sorting.Keys(r.Images) {
 		if then := r.Images[name]; now[name] != "" && now[name] != then {
 			notes = append(notes, fmt.Sprintf("the image %s differs: it is %.19s, and the finding ran %.19s", name, now[name], then))
 		} else if !slices.Contains(slices.Collect(maps.Values(now)), then) {

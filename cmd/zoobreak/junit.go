@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"fmt"
-	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -13,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/reports/export"
@@ -99,7 +99,7 @@ func verdictTest(v verdict.Verdict, summary hunt.Summary) export.Test {
 // addScope makes the suite of real processes say what the terminal says: every check that ran is a test, and what was not
 // checked is a skipped one.
 func addScope(x *export.Suite, summary hunt.Summary) {
-	for _, name := range slices.Sorted(maps.Keys(summary.Examined)) {
+	for _, name := range sorting.Keys(summary.Examined) {
 		if summary.Examined[name] > 0 && !slices.ContainsFunc(x.Tests, func(t export.Test) bool { return t.Name == name }) {
 			x.Tests = append(x.Tests, export.Test{Name: name})
 		}

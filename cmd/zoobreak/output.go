@@ -7,13 +7,13 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
@@ -81,6 +81,6 @@ func outputFiles(dir string) (all []string) {
 		}
 		return nil
 	})
-	slices.SortStableFunc(all, func(a, b string) int { return min(strings.Count(a, "/"), 2) - min(strings.Count(b, "/"), 2) })
+	sorting.Stable(all, func(a, b string) int { return min(strings.Count(a, "/"), 2) - min(strings.Count(b, "/"), 2) })
 	return all
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/plots"
 )
@@ -62,7 +62,7 @@ func reportCampaign(c *cobra.Command, dir string) error {
 			pictures[filepath.Join(dir, name+"."+string(f))] = picture
 		}
 	}
-	files := slices.Sorted(maps.Keys(pictures))
+	files := sorting.Keys(pictures)
 	slices.Reverse(files) // a PNG is recognized by its SVG, so that comes first, and all are checked before any is written
 	if err := ownfiles.Check(files...); err != nil {
 		return usage("%v", err)

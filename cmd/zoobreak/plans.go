@@ -23,6 +23,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 func plansCommand() *cobra.Command {
@@ -250,7 +251,7 @@ func (k keeper) pattern() string {
 		}
 		names = append(names, name)
 	}
-	slices.Sort(names)
+	sorting.Values(names)
 	return "^(" + strings.Join(slices.Compact(names), "|") + ")$"
 }
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
@@ -41,7 +41,7 @@ func (f *plansFlags) plansOf(s *scenarios.Scenario, folder string, note func(rep
 			plans[owner] = append(plans[owner], file)
 		}
 	}
-	for _, other := range slices.Sorted(maps.Keys(plans)) {
+	for _, other := range sorting.Keys(plans) {
 		if other != s.Name && (len(plans[s.Name]) > 0 || f.scenarioExists(other)) {
 			note(regression.Warning(warnings.PlanUntested, other, "not run: %s of the scenario %s in %s", count(len(plans[other]), "plan"), other, folder))
 			files = slices.DeleteFunc(files, func(file string) bool { return slices.Contains(plans[other], file) })

@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/cmd/zoobreak/internal/usertest"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
@@ -80,7 +81,7 @@ func writeChecker(w io.Writer, s *scenarios.Scenario) {
 	if len(s.Sources) == 0 {
 		return
 	}
-	for _, entry := range slices.Sorted(slices.Values(os.Environ())) {
+	for _, entry := range sorting.Sorted(slices.Values(os.Environ())) {
 		if name, _, _ := strings.Cut(entry, "="); strings.HasSuffix(name, "PATH") {
 			fmt.Fprintln(w, entry)
 		}

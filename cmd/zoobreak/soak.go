@@ -18,6 +18,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 	"github.com/zoobreak/zoobreak/scenarios/course"
@@ -219,7 +220,7 @@ func sourceOf(s *scenarios.Scenario) (string, error) {
 			versions = append(versions, line)
 		}
 	}
-	slices.Sort(versions)
+	sorting.Values(versions)
 	return hashSource(filepath.Dir(strings.TrimSpace(string(root))), files, append(slices.Compact(versions), hunt.Fingerprint(s)))
 }
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -14,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -179,7 +179,7 @@ func printVerdicts(w io.Writer, s hunt.Summary) {
 
 // printAccepted says how often an acceptance was needed. One that never was hides what may come.
 func printAccepted(w io.Writer, s hunt.Summary) {
-	for _, rule := range slices.Sorted(maps.Keys(s.Accepted)) {
+	for _, rule := range sorting.Keys(s.Accepted) {
 		if n := s.Accepted[rule]; n > 0 {
 			printable.Fprintf(w, "accepted %s\tviolated in %s\n", rule, count(n, "run"))
 		} else {
@@ -190,7 +190,7 @@ func printAccepted(w io.Writer, s hunt.Summary) {
 
 func printChecks(w io.Writer, s hunt.Summary) {
 	printable.Fprintf(w, "\ncheck\texamined\n")
-	for _, name := range slices.Sorted(maps.Keys(s.Examined)) {
+	for _, name := range sorting.Keys(s.Examined) {
 		if purpose := correct.Checker(name); purpose != "" && len(s.Endings) > 0 {
 			printable.Fprintf(w, "%s\t%d\t%s\n", name, s.Examined[name], purpose)
 		} else {
@@ -232,7 +232,7 @@ func printMeasured(w io.Writer, s hunt.Summary) {
 		return
 	}
 	printable.Fprintf(w, "\nmeasured\tsamples\tmedian up to\t99 %% up to\tall up to\n")
-	for _, name := range slices.Sorted(maps.Keys(s.Measured)) {
+	for _, name := range sorting.Keys(s.Measured) {
 		m := s.Measured[name]
 		printable.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", correct.Measure(name), m.Count(), m.Within(50), m.Within(99), m.Within(100))
 	}
@@ -243,7 +243,7 @@ func printFaults(w io.Writer, s hunt.Summary) {
 		return
 	}
 	printable.Fprintf(w, "\nfault\tplanned\tfired\thad an effect\trefused\n")
-	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
+	for _, kind := range sorting.Keys(s.Faults) {
 		t := s.Faults[kind]
 		printable.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", kind, t.Armed, t.Fired, t.Mattered, t.Refused)
 	}
@@ -254,7 +254,7 @@ func printPatterns(w io.Writer, s hunt.Summary) {
 		return
 	}
 	printable.Fprintf(w, "\nfault pattern\truns\tfired in\tfailed\tfindings\n")
-	for _, name := range slices.Sorted(maps.Keys(s.Patterns)) {
+	for _, name := range sorting.Keys(s.Patterns) {
 		p := s.Patterns[name]
 		printable.Fprintf(w, "%s\t%d\t%d\t%d\t%d\n", name, p.Runs, p.Fired, p.Failing, len(p.Findings))
 	}

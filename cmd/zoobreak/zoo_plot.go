@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/search"
 	"github.com/zoobreak/zoobreak/hunt/zoo"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/plots"
 )
 
@@ -65,7 +66,7 @@ func foundBy(strategy string, all zoo.Results) (line []plots.Point) {
 			seconds = append(seconds, s)
 		}
 	}
-	slices.Sort(seconds)
+	sorting.Values(seconds)
 	for i, s := range seconds {
 		line = append(line, plots.Point{X: s, Y: float64(i + 1)})
 	}

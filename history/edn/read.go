@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/jepsen"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Read reads a Jepsen history in EDN, JSON or text. Events are ordered by :index or :time where the file's order
@@ -52,7 +52,7 @@ func readLog(r io.Reader) (*history.Log, error) {
 		l.Next()
 		l.Add(history.Op{Kind: history.Note, Status: history.OK, Name: keyword(n.F), Text: n.Arg.String(), Call: n.Call, Return: n.Call, CallAt: at, ReturnAt: at})
 	}
-	slices.SortFunc(l.Ops, func(a, b history.Op) int { return cmp.Compare(a.Call, b.Call) })
+	sorting.Func(l.Ops, func(a, b history.Op) int { return cmp.Compare(a.Call, b.Call) })
 	return l, nil
 }
 

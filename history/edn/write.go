@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/jepsen"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Write writes a history for others to judge: what clients asked of registers and locks, and of
@@ -130,7 +131,7 @@ func (t *teller) process(x *told) string {
 }
 
 func (t *teller) write(w io.Writer) error {
-	slices.SortStableFunc(t.all, func(a, b told) int { return cmp.Compare(a.seq, b.seq) })
+	sorting.Stable(t.all, func(a, b told) int { return cmp.Compare(a.seq, b.seq) })
 	out := bufio.NewWriter(w)
 	for i := range t.all {
 		x := &t.all[i]

@@ -2,9 +2,10 @@ package jepsen
 
 import (
 	"math/big"
-	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Value is an EDN value. JSON values are converted to it.
@@ -136,7 +137,7 @@ func (v Value) format(canonical bool) string {
 		}
 	}
 	if canonical && (v.kind == dictionary || v.kind == set) {
-		slices.Sort(parts)
+		sorting.Values(parts)
 	}
 	opening := string(v.kind)
 	if v.kind == set {

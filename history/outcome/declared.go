@@ -3,6 +3,8 @@ package outcome
 import (
 	"cmp"
 	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Declared is what the real processes of each role declared, in one run or in many. It is sorted by role.
@@ -96,7 +98,7 @@ func addAssertions(a, b Assertion) Assertion {
 // sum returns the elements of both lists in order, with those that compare equal added up.
 func sum[T any](a, b []T, compare func(T, T) int, add func(T, T) T) (total []T) {
 	all := slices.Concat(a, b)
-	slices.SortStableFunc(all, compare)
+	sorting.Stable(all, compare)
 	for _, x := range all {
 		if last := len(total) - 1; last >= 0 && compare(total[last], x) == 0 {
 			total[last] = add(total[last], x)

@@ -1,9 +1,9 @@
 package outcome
 
 import (
-	"maps"
 	"math/bits"
-	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Spread is how the values of one thing that was measured are distributed: how often each occurred. Above
@@ -43,7 +43,7 @@ func (s Spread) Count() (n int) {
 // Within returns a value that so many percent of all do not exceed; 100 is for the greatest.
 func (s Spread) Within(percent int) int {
 	below, all := 0, s.Count()
-	for _, value := range slices.Sorted(maps.Keys(s)) {
+	for _, value := range sorting.Keys(s) {
 		if below += s[value]; below*100 >= all*percent {
 			return value
 		}

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Aliases lets a signature in which a secret is masked match what it would match without the mask, or with another mask.
@@ -25,7 +27,7 @@ func (a Aliases) With(signatures ...string) Aliases {
 			sums = append(sums, checksum(strings.Join(parts[:i+1], finer)), checksum(finer+parts[i]))
 		}
 	}
-	slices.Sort(sums)
+	sorting.Values(sums)
 	return Aliases(strings.Join(slices.Compact(sums), " "))
 }
 

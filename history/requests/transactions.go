@@ -2,9 +2,9 @@ package requests
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -30,6 +30,6 @@ func transactions(facts []history.Fact) (all []*transaction) {
 			}
 		}
 	}
-	slices.SortFunc(all, func(a, b *transaction) int { return cmp.Compare(a.Zxid, b.Zxid) })
+	sorting.Func(all, func(a, b *transaction) int { return cmp.Compare(a.Zxid, b.Zxid) })
 	return all
 }

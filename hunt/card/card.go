@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
@@ -200,7 +201,7 @@ func (c *Card) rows(columns []Class) (rows []line) {
 		}
 		rows = append(rows, r)
 	}
-	slices.SortStableFunc(rows, func(a, b line) int { return cmp.Compare(a.breaks-1, b.breaks-1) }) // 0 becomes the greatest
+	sorting.Stable(rows, func(a, b line) int { return cmp.Compare(a.breaks-1, b.breaks-1) }) // 0 becomes the greatest
 	return rows
 }
 

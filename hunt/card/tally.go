@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Tally counts runs by guarantee and by the hardest that happened in them.
@@ -141,6 +142,6 @@ func (t Tally) order() (rules []string) {
 		}
 		return len(claims)
 	}
-	slices.SortFunc(rules, func(a, b string) int { return cmp.Or(place(a)-place(b), cmp.Compare(a, b)) })
+	sorting.Func(rules, func(a, b string) int { return cmp.Or(place(a)-place(b), cmp.Compare(a, b)) })
 	return rules
 }

@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // handler is a branch that handles an error.
@@ -47,7 +49,7 @@ func handlers(f *ast.File) (all []handler) {
 			return true
 		})
 	}
-	slices.SortStableFunc(all, func(a, b handler) int { return cmp.Compare(a.pos, b.pos) })
+	sorting.Stable(all, func(a, b handler) int { return cmp.Compare(a.pos, b.pos) })
 	return all
 }
 

@@ -9,7 +9,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"maps"
 	"os"
 	"os/exec"
 	"path"
@@ -17,6 +16,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/internal/lib/self"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/node/bugswitch"
 	"github.com/zoobreak/zoobreak/reports"
 )
@@ -70,7 +70,7 @@ func (p *tallied) read(dir string) error {
 	for _, b := range p.blocks {
 		blocks[b.file] = append(blocks[b.file], b)
 	}
-	fset, names := token.NewFileSet(), slices.Sorted(maps.Keys(blocks))
+	fset, names := token.NewFileSet(), sorting.Keys(blocks)
 	var files []*ast.File
 	for _, name := range names {
 		f, err := parser.ParseFile(fset, filepath.Join(dir, path.Base(name)), nil, parser.SkipObjectResolution)

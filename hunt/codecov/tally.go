@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/lib/self"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -84,7 +85,7 @@ func newTally(all []instrumented) *Tally {
 		}
 		t.packages = append(t.packages, pkg)
 	}
-	slices.SortFunc(t.packages, func(a, b *tallied) int { return strings.Compare(a.path, b.path) })
+	sorting.Func(t.packages, func(a, b *tallied) int { return strings.Compare(a.path, b.path) })
 	return t
 }
 

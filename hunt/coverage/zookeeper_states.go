@@ -1,11 +1,10 @@
 package coverage
 
 import (
-	"slices"
-
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -113,7 +112,7 @@ func (o *observer) note(f *history.Fact) {
 	for i := range o.servers {
 		all = append(all, o.shape(&o.servers[i]))
 	}
-	slices.Sort(all)
+	sorting.Values(all)
 	key := rng.New(rng.HashBytes(all)).Of(string(f.Kind))
 	if o.changing {
 		key = key.Of("changing")

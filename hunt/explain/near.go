@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Near returns up to five names that are like one that is not there.
@@ -20,7 +22,7 @@ func (b *Book) Near(name string) (all []string) {
 		}
 		found = append(found, candidate{e.Name, far})
 	}
-	slices.SortStableFunc(found, func(x, y candidate) int { return cmp.Compare(x.far, y.far) })
+	sorting.Stable(found, func(x, y candidate) int { return cmp.Compare(x.far, y.far) })
 	for _, c := range found {
 		if len(all) < 5 && c.far <= max(2, len(name)/3) && !slices.Contains(all, c.name) {
 			all = append(all, c.name)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -66,7 +67,7 @@ func (n *Set) moveFaults(key rng.Key, move func(rng.Key, []fault.Clause) []fault
 		group = append(group, c)
 	}
 	all = append(all, move(key, group)...)
-	slices.SortStableFunc(all, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(all, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 	return all
 }
 

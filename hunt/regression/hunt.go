@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Seeds is what the hunt of a test has come to.
@@ -162,7 +163,7 @@ func (r *Result) keepFindings(ctx context.Context, found []hunt.Found) {
 	found = slices.DeleteFunc(found, r.tolerates)
 	lists := r.Seeds.Config.Lists()
 	if !lists {
-		slices.SortStableFunc(found, func(a, b hunt.Found) int { return r.rank(a) - r.rank(b) })
+		sorting.Stable(found, func(a, b hunt.Found) int { return r.rank(a) - r.rank(b) })
 	}
 	for i, f := range withCrashesTogether(found) {
 		x, signature := Finding{Found: f}, f.Finding.Signature

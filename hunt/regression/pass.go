@@ -3,7 +3,6 @@ package regression
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/races"
@@ -141,7 +141,7 @@ func (s *Seeds) searched() (lines []string) {
 // tried says which faults had an effect, which aimed ones have fired, and which races were run.
 func (s *Seeds) tried() []string {
 	var kinds []string
-	for _, kind := range slices.Sorted(maps.Keys(s.Faults)) {
+	for _, kind := range sorting.Keys(s.Faults) {
 		if n := s.Faults[kind].Mattered; n > 0 {
 			kinds = append(kinds, fmt.Sprint(n, " ", kind))
 		}
@@ -153,7 +153,7 @@ func (s *Seeds) tried() []string {
 // patternFaults says how many faults each pattern has wasted.
 func (s *Seeds) patternFaults() []string {
 	var parts []string
-	for _, name := range slices.Sorted(maps.Keys(s.PatternFaults)) {
+	for _, name := range sorting.Keys(s.PatternFaults) {
 		t := s.PatternFaults[name]
 		parts = append(parts, fmt.Sprintf("%s %d/%d/%d", name, t.Armed, t.Fired, t.Mattered))
 	}

@@ -2,7 +2,6 @@ package regression
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/declared"
@@ -11,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -47,7 +47,7 @@ const mostNames = 6
 func (r *Result) checked() []string {
 	s := r.Seeds
 	if s.Recipes == nil && s.Scope == nil { // the program is a service, and not a client
-		return listLine("Checked", abridge(s.proven(slices.Sorted(maps.Keys(s.Examined)))))
+		return listLine("Checked", abridge(s.proven(sorting.Keys(s.Examined))))
 	}
 	names := abridge(slices.Concat(s.provenProperties(), s.provenAssertions(), s.proven(r.Checkers)))
 	unproven := s.Summary.Unproven.Checkers

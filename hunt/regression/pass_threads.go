@@ -2,10 +2,10 @@ package regression
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
@@ -17,7 +17,7 @@ func ThreadLines(s hunt.Summary, verbose bool) []string {
 	if len(points) == 0 {
 		return nil
 	}
-	missed := slices.DeleteFunc(slices.Sorted(maps.Keys(points)), func(name string) bool { return points[name] })
+	missed := slices.DeleteFunc(sorting.Keys(points), func(name string) bool { return points[name] })
 	lines := []string{fmt.Sprintf("Threads were late at %d of the %s that they reached in your code.", len(points)-len(missed), count(len(points), "point"))}
 	if !verbose {
 		return lines

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -33,7 +34,7 @@ func ListByCause(found []hunt.Told) []Listed {
 			}
 		}
 	}
-	slices.SortStableFunc(list, func(a, b Listed) int { return a.First - b.First })
+	sorting.Stable(list, func(a, b Listed) int { return a.First - b.First })
 	return list
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -48,7 +49,7 @@ func beginnings(p *scenarios.Plan) (all []clock.Span) {
 	for _, op := range p.Ops {
 		all = append(all, op.At)
 	}
-	slices.Sort(all)
+	sorting.Values(all)
 	return all
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -65,7 +66,7 @@ func by(way, seed string) string {
 }
 
 func inOrder(faults []fault.Clause) []fault.Clause {
-	slices.SortStableFunc(faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 	return faults
 }
 

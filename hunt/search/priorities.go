@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -39,7 +40,7 @@ func ranks(m fault.Menu, key rng.Key) (all []fault.Clause) {
 		return nil
 	}
 	order := links(m)
-	slices.SortFunc(order, func(a, b fault.Who) int { return cmp.Compare(key.Of(a.String()).Uint64(), key.Of(b.String()).Uint64()) })
+	sorting.Func(order, func(a, b fault.Who) int { return cmp.Compare(key.Of(a.String()).Uint64(), key.Of(b.String()).Uint64()) })
 	for i, link := range order[:min(len(order), len(lowest))] {
 		all = append(all, fault.Clause{Kind: fault.SlowLink, Who: link, At: clock.Span(m.From), For: clock.Span(m.Until - m.From), Extra: clock.Span(lowest[i])})
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -15,7 +16,7 @@ func (s *shrinker) periods(n int) {
 	for _, op := range s.best.Ops {
 		times = append(times, op.At)
 	}
-	slices.Sort(times)
+	sorting.Values(times)
 	for i := n - 1; i >= 0 && len(times) > max(n, fewParts); i-- {
 		from, to := times[i*len(times)/n], times[(i+1)*len(times)/n-1]
 		inPeriod := func(op workloads.Op) bool { return from <= op.At && op.At <= to }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -106,7 +107,7 @@ func activeClients(p *scenarios.Plan) (all []int) {
 
 func makeIdle(p *scenarios.Plan, clients ...int) {
 	p.Idle = append(p.Idle, clients...)
-	slices.Sort(p.Idle)
+	sorting.Values(p.Idle)
 }
 
 // retimeClients tries the plan without its last client, under other timings.

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
@@ -72,7 +73,7 @@ func ReadCluesOfAnyRun(planned []fault.Clause, log *history.Log, out *outcome.Ou
 		}
 	}
 	run.Delays = r.delays(planned)
-	slices.SortStableFunc(run.Faults, func(a, b Fault) int { return cmp.Compare(a.Begin, b.Begin) })
+	sorting.Stable(run.Faults, func(a, b Fault) int { return cmp.Compare(a.Begin, b.Begin) })
 	for _, f := range out.Findings() {
 		if _, known := run.Evidence[f.Signature]; !known {
 			run.Evidence[f.Signature] = r.events(append([]uint64{f.Cause}, f.Evidence...))
@@ -122,7 +123,7 @@ func (r reader) events(positions []uint64) (all []Event) {
 			all = append(all, Event{Client: f.Client, Begin: r.since(f.At), End: r.since(f.At), sent: r.sentAt(f)})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Event) int { return cmp.Compare(a.End, b.End) })
+	sorting.Stable(all, func(a, b Event) int { return cmp.Compare(a.End, b.End) })
 	return all
 }
 
@@ -136,7 +137,7 @@ func Suspects(faults []Fault, evidence []Event) []Fault {
 		return least
 	}
 	faults = slices.Clone(faults)
-	slices.SortStableFunc(faults, func(a, b Fault) int { return cmp.Compare(distance(a), distance(b)) })
+	sorting.Stable(faults, func(a, b Fault) int { return cmp.Compare(distance(a), distance(b)) })
 	return faults
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -40,6 +41,6 @@ func (r Clues) For(planned, kept []fault.Clause) *Clues {
 			r.Faults = append(r.Faults, Fault{Index: i, Begin: d.Begin, End: d.Begin + d.Fault.Extra})
 		}
 	}
-	slices.SortStableFunc(r.Faults, func(a, b Fault) int { return cmp.Compare(a.Begin, b.Begin) })
+	sorting.Stable(r.Faults, func(a, b Fault) int { return cmp.Compare(a.Begin, b.Begin) })
 	return &r
 }

@@ -1,12 +1,12 @@
 package shrink
 
 import (
-	"maps"
 	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
 
@@ -30,7 +30,7 @@ func (r reader) sentAt(change *history.Fact) clock.Span {
 
 // NameWrites sets Event.Writes in the result of ReadClues, from the timetable of the same run.
 func (r *Clues) NameWrites(requests caveats.Timetable) {
-	for _, signature := range slices.Sorted(maps.Keys(r.Evidence)) {
+	for _, signature := range sorting.Keys(r.Evidence) {
 		for i := range r.Evidence[signature] {
 			e := &r.Evidence[signature][i]
 			for _, row := range requests {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -114,7 +115,7 @@ func (g *guesser) keep(faults []Fault, end clock.Span) bool {
 // clauses returns faults in the order of the plan, each with the name of its class of requests.
 func (g *guesser) clauses(faults ...Fault) []fault.Clause {
 	faults = slices.Clone(faults)
-	slices.SortFunc(faults, func(a, b Fault) int { return cmp.Compare(a.Index, b.Index) })
+	sorting.Func(faults, func(a, b Fault) int { return cmp.Compare(a.Index, b.Index) })
 	all := make([]fault.Clause, len(faults))
 	for i, f := range faults {
 		all[i] = g.planned[f.Index]

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -160,11 +161,11 @@ func moveOps(p *scenarios.Plan, from, to int) {
 			p.Ops[i].Client = to
 		}
 	}
-	slices.SortStableFunc(p.Ops, func(a, b workloads.Op) int {
+	sorting.Stable(p.Ops, func(a, b workloads.Op) int {
 		return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.At, b.At))
 	})
 	p.Idle = append(p.Idle, from)
-	slices.Sort(p.Idle)
+	sorting.Values(p.Idle)
 }
 
 // earlier pulls all operations forward, and the faults with them, so that the run can end

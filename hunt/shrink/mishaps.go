@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
@@ -70,7 +71,7 @@ func (g *guesser) outages() (all []fault.Clause) {
 			all = append(all, c)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b fault.Clause) int { return cmp.Compare(b.For, a.For) })
+	sorting.Stable(all, func(a, b fault.Clause) int { return cmp.Compare(b.For, a.For) })
 	return all
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -239,7 +240,7 @@ func (s *shrinker) clients() {
 		}
 		s.try(func(p *scenarios.Plan) {
 			p.Idle = append(p.Idle, c)
-			slices.Sort(p.Idle)
+			sorting.Values(p.Idle)
 			p.Ops = slices.DeleteFunc(p.Ops, func(o workloads.Op) bool { return o.Client == c })
 		})
 	}

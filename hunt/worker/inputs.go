@@ -1,13 +1,13 @@
 package worker
 
 import (
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"sync"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/readset"
 )
 
@@ -66,5 +66,5 @@ func (p *inputs) add(paths []string) {
 func (p *inputs) Inputs() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return slices.Sorted(maps.Keys(p.paths))
+	return sorting.Keys(p.paths)
 }

@@ -3,7 +3,6 @@ package worker
 import (
 	"cmp"
 	"encoding/json"
-	"maps"
 	"slices"
 	"time"
 
@@ -15,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/internal/recovery"
 	"github.com/zoobreak/zoobreak/hunt/shrink"
 	"github.com/zoobreak/zoobreak/hunt/trial"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 )
@@ -109,7 +109,7 @@ func (r *servedRun) answer(out *outcome.Outcome) answer {
 	q := r.request
 	out.Settings = r.scenario.StoredSettings()
 	a := answer{Inputs: r.kept.inputs.addInputs(r.evidence)}
-	a.Answer = trial.Answer{Outcome: out, Hardest: card.Hardest(r.evidence, out), Asked: slices.Sorted(maps.Keys(r.asked))}
+	a.Answer = trial.Answer{Outcome: out, Hardest: card.Hardest(r.evidence, out), Asked: sorting.Keys(r.asked)}
 	a.Questions = r.questions
 	a.Snapshot, a.Startups = r.kept.snapshots.TakeUse(), r.kept.snapshots.Startups()
 	if r.evidence != nil {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/hunt/search"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/node/bugs"
 )
 
@@ -57,7 +58,7 @@ func (all Results) Save(file string) error {
 func (all Results) With(r Result) Results {
 	all = slices.DeleteFunc(slices.Clone(all), func(x Result) bool { return x.Bug == r.Bug && x.Strategy == r.Strategy })
 	all = append(all, r)
-	slices.SortFunc(all, func(a, b Result) int {
+	sorting.Func(all, func(a, b Result) int {
 		return cmp.Or(cmp.Compare(a.Bug, b.Bug), slices.Index(search.Names(), a.Strategy)-slices.Index(search.Names(), b.Strategy))
 	})
 	return all
@@ -123,7 +124,7 @@ func (r Result) spread(of func(Hunt) float64) Spread {
 	if len(all) == 0 {
 		return Spread{math.Inf(1), math.Inf(1), math.Inf(1)}
 	}
-	slices.Sort(all)
+	sorting.Values(all)
 	return Spread{all[len(all)/2], all[0], all[len(all)-1]}
 }
 
@@ -180,7 +181,7 @@ func (all Results) Totals() (totals []Total) {
 		if t.Bugs == 0 {
 			continue
 		}
-		if slices.Sort(medians); len(medians) > 0 {
+		if sorting.Values(medians); len(medians) > 0 {
 			t.MedianCPU, t.SlowestCPU = medians[len(medians)/2], medians[len(medians)-1]
 		}
 		t.compare(all.matches(name))

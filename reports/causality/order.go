@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/travel"
@@ -57,7 +58,7 @@ func Of(f reports.Finding) *Order {
 		}
 		o.host = append(o.host, o.add(m.Host))
 	}
-	slices.SortStableFunc(all, func(a, b occurrence) int { return cmp.Or(cmp.Compare(a.micros, b.micros), a.kind-b.kind) })
+	sorting.Stable(all, func(a, b occurrence) int { return cmp.Or(cmp.Compare(a.micros, b.micros), a.kind-b.kind) })
 	o.run(f.Messages, all)
 	return o
 }

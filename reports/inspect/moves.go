@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/travel"
@@ -96,7 +97,7 @@ func (w *Walk) everybody() (names []string) {
 			names = append(names, w.nameOf(a))
 		}
 	}
-	slices.Sort(names)
+	sorting.Values(names)
 	return names
 }
 
@@ -228,7 +229,7 @@ func (w *Walk) tree(state travel.State, under string) string {
 			have[line] = append(have[line], actor.ServerNumber(owner.Number).String())
 		}
 	}
-	slices.Sort(lines)
+	sorting.Values(lines)
 	var b strings.Builder
 	for _, line := range lines {
 		at := ""

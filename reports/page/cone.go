@@ -3,6 +3,7 @@ package page
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/travel"
@@ -40,7 +41,7 @@ func coneOf(a *reports.Analysis, moments []travel.Moment) *cone {
 			}
 		}
 	}
-	slices.Sort(c.Hosts)
+	sorting.Values(c.Hosts)
 	for _, p := range a.Cone.Pasts {
 		row := coneRow{Event: travel.Find(moments, p.Event), Past: p}
 		for _, host := range c.Hosts {

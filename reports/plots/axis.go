@@ -6,6 +6,8 @@ import (
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 const (
@@ -30,7 +32,7 @@ type timeAxis []segment
 // axisAround covers some instants, with a margin, within a run that lasts until end. It compresses the waits between
 // them that would take most of the width.
 func axisAround(instants []float64, end float64) timeAxis {
-	instants = slices.Sorted(slices.Values(instants))
+	instants = sorting.Sorted(slices.Values(instants))
 	shortestWait, busy := splitGaps(instants)
 	margin := max(busy/10, 0.001)
 	if busy == 0 {
@@ -55,7 +57,7 @@ func splitGaps(instants []float64) (shortestWait, busy float64) {
 	for i := 1; i < len(instants); i++ {
 		gaps = append(gaps, instants[i]-instants[i-1])
 	}
-	slices.Sort(gaps)
+	sorting.Values(gaps)
 	for _, gap := range gaps {
 		if gap > longWait && gap > 2*busy {
 			return gap, busy

@@ -2,10 +2,10 @@ package plots
 
 import (
 	"fmt"
-	"maps"
 	"math"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -91,7 +91,7 @@ func foundWithin(w *reports.Waits, runs int) []Point {
 		return []Point{{X: 1}, {X: float64(runs)}}
 	}
 	line, waiting, unfound := []Point{{X: 1}}, w.Runs.Count(), 1.0
-	for _, n := range slices.Sorted(maps.Keys(w.Runs)) {
+	for _, n := range sorting.Keys(w.Runs) {
 		atRisk := waiting
 		if runs-w.Last >= n {
 			atRisk++
@@ -125,7 +125,7 @@ func strikes(c *reports.Campaign, f Format) ([]byte, error) {
 		return nil, nil
 	}
 	g := Graph{Title: "How many faults began in each state", X: Axis{Label: "state of the ensemble", Names: c.Coverage.Phases}, Y: Axis{Label: "fault"}}
-	for _, kind := range slices.Backward(slices.Sorted(maps.Keys(c.Faults))) {
+	for _, kind := range slices.Backward(sorting.Keys(c.Faults)) {
 		row := make([]int, len(c.Coverage.Phases))
 		copy(row, c.Coverage.Strikes[kind])
 		g.Y.Names, g.Counts = append(g.Y.Names, kind), append(g.Counts, row)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -117,7 +118,7 @@ func summary(requests []*history.Op) string {
 	}
 	s := fmt.Sprintf("Requests: %d, ok: %d.", len(requests), len(took))
 	if n := len(took); n > 0 {
-		slices.Sort(took)
+		sorting.Values(took)
 		s += fmt.Sprintf(" Their latency: median %.1f ms, p99 %.1f ms, max %.1f ms.", took[n/2], took[n*99/100], took[n-1])
 	}
 	return s

@@ -4,13 +4,13 @@ import (
 	"bytes"
 	"fmt"
 	"html"
-	"maps"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
 	"gonum.org/v1/plot/font"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // svgText matches a text as package vgsvg writes it, with its place, style, size and content.
@@ -37,7 +37,7 @@ func outlineTexts(svg []byte) []byte {
 		return fmt.Appendf(nil, group, x, y, size/em, color, letters, em, text)
 	})
 	defs := []byte("<defs>\n")
-	for _, r := range slices.Sorted(maps.Keys(outlines)) {
+	for _, r := range sorting.Keys(outlines) {
 		defs = fmt.Appendf(defs, "<path id=\"g%x\" d=\"%s\"/>\n", r, outlines[r])
 	}
 	return bytes.Replace(svg, []byte("</svg>"), append(defs, "</defs>\n</svg>"...), 1)

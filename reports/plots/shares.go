@@ -1,13 +1,11 @@
 package plots
 
 import (
-	"maps"
-	"slices"
-
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Curve is how long something took, in milliseconds.
@@ -45,7 +43,7 @@ var inks = []draw.LineStyle{
 func (c Curve) steps() []Point {
 	all, below := c.Times.Count(), 0
 	line := []Point{{}}
-	for _, ms := range slices.Sorted(maps.Keys(c.Times)) {
+	for _, ms := range sorting.Keys(c.Times) {
 		below += c.Times[ms]
 		line = append(line, Point{X: float64(ms) / 1000, Y: float64(below) / float64(all)})
 	}

@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/travel"
@@ -73,7 +74,7 @@ func (v violation) aftermath(log *history.Log) (instants []float64) {
 	if !ok {
 		return nil
 	}
-	_, busy := splitGaps(slices.Sorted(slices.Values(v.instants)))
+	_, busy := splitGaps(sorting.Sorted(slices.Values(v.instants)))
 	for _, s := range log.FaultSpans() {
 		if s.On.At <= last.At && last.At < s.End() {
 			instants = append(instants, min(seconds(s.End()), seconds(last.At)+busy/3))

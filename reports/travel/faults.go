@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 )
@@ -32,7 +33,7 @@ func FaultsOf(log *history.Log) (all []Fault) {
 		all = append(all, Fault{Name: faultName(log, s.On), On: s.On, Off: s.Off, Hit: hitBy(s.On), key: freeKey(log, s.On, all)})
 	}
 	all = append(all, backoffs(log.Facts)...)
-	slices.SortStableFunc(all, func(a, b Fault) int { return cmp.Compare(a.On.Seq, b.On.Seq) })
+	sorting.Stable(all, func(a, b Fault) int { return cmp.Compare(a.On.Seq, b.On.Seq) })
 	return all
 }
 

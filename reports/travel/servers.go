@@ -3,11 +3,10 @@ package travel
 import (
 	"cmp"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 )
 
@@ -165,4 +164,4 @@ func (t *traveller) show(n *znode) string {
 	return strings.Join(said, ", ")
 }
 
-func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
+func sortedKeys[V any](m map[string]V) []string { return sorting.Keys(m) }

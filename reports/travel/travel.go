@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 )
@@ -91,7 +92,7 @@ func (s State) Whats(of string) []string {
 		return len(Order)
 	}
 	all := sortedKeys(s[of])
-	slices.SortStableFunc(all, func(a, b string) int { return cmp.Compare(rank(a), rank(b)) })
+	sorting.Stable(all, func(a, b string) int { return cmp.Compare(rank(a), rank(b)) })
 	return all
 }
 
@@ -181,7 +182,7 @@ func records(log *history.Log) []record {
 	for i := range log.Facts {
 		all = append(all, record{pos: log.Facts[i].Seq, fact: &log.Facts[i]})
 	}
-	slices.SortStableFunc(all, func(a, b record) int { return cmp.Compare(a.pos, b.pos) })
+	sorting.Stable(all, func(a, b record) int { return cmp.Compare(a.pos, b.pos) })
 	return all
 }
 

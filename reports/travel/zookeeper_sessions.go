@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/wire"
@@ -59,7 +60,7 @@ func (t *traveller) listSessions(server int) {
 	for _, id := range t.sessions.open[server] {
 		all = append(all, t.sessions.name(id))
 	}
-	slices.Sort(all)
+	sorting.Values(all)
 	t.set(actor.ServerNumber(server), openSessions, strings.Join(all, ", "))
 }
 

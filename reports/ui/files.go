@@ -4,9 +4,9 @@ import (
 	"io/fs"
 	"net/http"
 	"path"
-	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -76,7 +76,7 @@ func (s *Server) files(dir string) (names []string) {
 			names = append(names, f.Name())
 		}
 	}
-	slices.SortStableFunc(names, func(a, b string) int { return rank(a) - rank(b) })
+	sorting.Stable(names, func(a, b string) int { return rank(a) - rank(b) })
 	return names
 }
 

@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"io/fs"
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/jsonplace"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 )
 
@@ -77,7 +77,7 @@ func (s *Server) look() state {
 			now.Findings = append(now.Findings, f)
 		}
 	}
-	slices.SortStableFunc(now.Findings, func(a, b finding) int { return cmp.Or(a.Found.Compare(b.Found), strings.Compare(a.Dir, b.Dir)) })
+	sorting.Stable(now.Findings, func(a, b finding) int { return cmp.Or(a.Found.Compare(b.Found), strings.Compare(a.Dir, b.Dir)) })
 	return now
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/zkdata"
 	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
@@ -52,7 +53,7 @@ func intactSnapshots(d *fs.Disk) (all []wire.Zxid) {
 			}
 		}
 	}
-	slices.Sort(all)
+	sorting.Values(all)
 	return all
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/zkdata"
 	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
@@ -43,7 +44,7 @@ func readDisk(d *fs.Disk) (s stored) {
 		return z
 	}
 	files := d.Files()
-	slices.SortStableFunc(files, func(a, b string) int { return cmp.Compare(zxidOf(a), zxidOf(b)) })
+	sorting.Stable(files, func(a, b string) int { return cmp.Compare(zxidOf(a), zxidOf(b)) })
 	for _, file := range files {
 		switch z, isLog, ok := zkdata.ParseName(path.Base(file)); {
 		case !ok:

@@ -2,10 +2,10 @@ package apache
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/node/zkdata"
 	"github.com/zoobreak/zoobreak/wire"
@@ -25,7 +25,7 @@ func (n node) String() string {
 	return fmt.Sprintf("%q (version %d, czxid %s, mzxid %s)", history.Abridge([]byte(n.data)), n.version, n.created, n.modified)
 }
 
-func (t nodes) paths() []wire.Path { return slices.Sorted(maps.Keys(t)) }
+func (t nodes) paths() []wire.Path { return sorting.Keys(t) }
 
 // apply returns what the transaction has changed.
 func (t nodes) apply(x tree.Txn) (changes []tree.Change) {

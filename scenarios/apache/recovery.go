@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/node/tree"
 	"github.com/zoobreak/zoobreak/wire"
@@ -48,7 +49,7 @@ func (o *Observer) followElection(s *server, message string) {
 func (o *Observer) describeElection(winner *server) {
 	var beaten []string
 	var stale string
-	for _, id := range slices.Sorted(slices.Values(winner.voters)) {
+	for _, id := range sorting.Sorted(slices.Values(winner.voters)) {
 		v := o.servers[id-1].vote
 		if beaten = append(beaten, fmt.Sprintf("server %d's %s", id, v)); v.zxid > winner.vote.zxid && v.epoch < winner.vote.epoch {
 			stale = ", because the epoch is compared first"

@@ -2,12 +2,12 @@ package catalogue
 
 import (
 	"context"
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers"
 	judge "github.com/zoobreak/zoobreak/checkers/recipes"
 	"github.com/zoobreak/zoobreak/client"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/recipes"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -87,7 +87,7 @@ func allOfSelfHealingNode(c client.Client, dir client.Path) drill.Group {
 			name = who
 			return &drill.Held{Lost: latest.Lost(), Release: latest.Close}, nil
 		},
-		Next: drill.Follow(open, func(cache *recipes.ChildrenCache) []string { return slices.Sorted(maps.Keys(cache.Children())) }),
+		Next: drill.Follow(open, func(cache *recipes.ChildrenCache) []string { return sorting.Keys(cache.Children()) }),
 		Change: func(ctx context.Context, data string) error {
 			latest.Set([]byte(data))
 			cache, err := open(ctx)

@@ -11,6 +11,7 @@ import (
 	judge "github.com/zoobreak/zoobreak/checkers/recipes"
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/recipes/naive"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -26,7 +27,7 @@ type Pair struct {
 // Recipes returns a scenario for each recipe, in the order of their names.
 func Recipes() []*scenarios.Scenario {
 	all := slices.Concat(lockRecipes(), orderRecipes(), electionRecipes(), groupRecipes(), barrierRecipes(), valueRecipes(), queueRecipes())
-	slices.SortFunc(all, func(a, b *scenarios.Scenario) int { return strings.Compare(a.Name, b.Name) })
+	sorting.Func(all, func(a, b *scenarios.Scenario) int { return strings.Compare(a.Name, b.Name) })
 	return all
 }
 

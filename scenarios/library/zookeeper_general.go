@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/client/native"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/node"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
@@ -108,7 +109,7 @@ func apiClient() *scenarios.Scenario {
 		}
 		if p.Modes.ReadOnly && len(p.Faults) > 0 {
 			p.Faults = append(p.Faults, patterns.WithoutPeers(key.Of("alone"), p.ForPatterns())...)
-			slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
+			sorting.Stable(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 		}
 	}
 	return s

@@ -2,10 +2,10 @@ package settings
 
 import (
 	"errors"
-	"maps"
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/internal/lib/spelling"
 )
 
@@ -57,7 +57,7 @@ func nearestVariable(variable string) string {
 
 // Typos returns the likely misspellings of the variables: each setting's with one letter wrong, and those of modes and synonyms.
 func Typos() (all []string) {
-	for _, name := range slices.Concat(ModeNames(), slices.Sorted(maps.Keys(synonyms))) {
+	for _, name := range slices.Concat(ModeNames(), sorting.Keys(synonyms)) {
 		all = append(all, VariableOf(name))
 	}
 	for _, r := range Rows {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Source says where a value comes from. A later source overrides an earlier one.
@@ -150,7 +151,7 @@ func validElements(entries []Entry) (all []Entry, err error) {
 // entriesOf returns the elements of a list, or else the values of a setting with the one that counts first.
 func (r Request) entriesOf(row Row) []Entry {
 	all := slices.DeleteFunc(slices.Clone(r.Entries), func(e Entry) bool { return e.Name != row.Name })
-	slices.SortStableFunc(all, func(a, b Entry) int { return cmp.Compare(a.Source, b.Source) })
+	sorting.Stable(all, func(a, b Entry) int { return cmp.Compare(a.Source, b.Source) })
 	if !row.IsList() {
 		slices.Reverse(all)
 	}

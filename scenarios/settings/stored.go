@@ -3,9 +3,10 @@ package settings
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Stored returns what a finding keeps: the settings on which a verdict depends, unless they have their default.
@@ -39,8 +40,8 @@ func Difference(then, now map[string]string) string {
 	if then == nil {
 		return ""
 	}
-	keys := slices.Concat(slices.Sorted(maps.Keys(then)), slices.Sorted(maps.Keys(now)))
-	slices.Sort(keys)
+	keys := slices.Concat(sorting.Keys(then), sorting.Keys(now))
+	sorting.Values(keys)
 	var all []string
 	for _, name := range slices.Compact(keys) {
 		if row, known := Find(name); !known || !row.covers(now[name], then[name]) {

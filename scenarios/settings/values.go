@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -235,7 +236,7 @@ type names struct {
 }
 
 func (names) form() string     { return "names" }
-func (v names) String() string { return strings.Join(slices.Sorted(slices.Values(*v.to)), ",") }
+func (v names) String() string { return strings.Join(sorting.Sorted(slices.Values(*v.to)), ",") }
 
 func (v names) split(text string) []string {
 	all := words(text)

@@ -3,11 +3,11 @@ package spec
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -29,7 +29,7 @@ var signals = map[string]syscall.Signal{"HUP": 1, "INT": 2, "QUIT": 3, "USR1": 1
 
 var targets = map[string]fault.Who{"leader": fault.Leader(), "follower": fault.Follower()}
 
-func signalNames() []string { return slices.Sorted(maps.Keys(signals)) }
+func signalNames() []string { return sorting.Keys(signals) }
 
 func (a action) signal() syscall.Signal {
 	return signals[strings.TrimPrefix(strings.ToUpper(a.Signal), "SIG")]
@@ -120,6 +120,6 @@ func actionSchema() object {
 		"command": described("a command that runs on a host of its own; ${ZOOBREAK_HOST} is the server that it is aimed at", command()),
 		"signal":  described("a signal for the server's main process, in place of a command", oneOf(names)),
 		"role":    described("the role of the server that it is aimed at; it can be left out if there is only one", text()),
-		"target":  described("which server of the role; the default is any", oneOf(slices.Sorted(maps.Keys(targets)))),
+		"target":  described("which server of the role; the default is any", oneOf(sorting.Keys(targets))),
 	}}
 }

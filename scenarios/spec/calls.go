@@ -4,12 +4,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/workloads/calls"
 )
@@ -31,7 +31,7 @@ func (w *readyWorkload) hasCall(name string) bool {
 // forms returns the fields in which the workload gives its calls. A valid one has one.
 func (w *readyWorkload) forms() (fields []string) {
 	sizes := map[string]int{"driver": len(w.Driver), "commands": len(w.Commands), "http": len(w.HTTP), "redis": len(w.Redis)}
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(sizes)), func(field string) bool { return sizes[field] == 0 })
+	return slices.DeleteFunc(sorting.Keys(sizes), func(field string) bool { return sizes[field] == 0 })
 }
 
 // readBuiltInCalls sets w.builtIn, or says which field is wrong.
@@ -65,7 +65,7 @@ func joinPath(parent, field string) string { return strings.TrimSuffix(parent+".
 func (w *readyWorkload) readEach(entries builtInCalls, options []string, add func(name string) (string, error)) (string, error) {
 	names := w.describe().Calls()
 	known := slices.Concat(names, options)
-	for _, key := range slices.Sorted(maps.Keys(entries)) {
+	for _, key := range sorting.Keys(entries) {
 		switch {
 		case slices.Contains(known, key) || strings.HasPrefix(key, extensionPrefix):
 		case slices.Contains(driverKeys, key):

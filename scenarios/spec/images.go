@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 	"github.com/zoobreak/zoobreak/sim/host/container/compose"
@@ -188,7 +189,7 @@ func (r *role) adapt(c *container.Spec, dir string) (field string, err error) {
 	if r.Ready != nil || r.Once {
 		c.Health, c.MayFinish = nil, false
 	}
-	slices.SortStableFunc(r.Volumes, func(a, b deploy.Volume) int { return cmp.Compare(len(a.Path), len(b.Path)) })
+	sorting.Stable(r.Volumes, func(a, b deploy.Volume) int { return cmp.Compare(len(a.Path), len(b.Path)) })
 	for i, v := range r.Volumes {
 		r.Volumes[i].Path, err = c.MountPoint(v.Path)
 		if err == nil && isBind(v) {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
@@ -39,7 +40,7 @@ func (p *previous) UnmarshalJSON(b []byte) error {
 		return errors.New("it needs a command, or some of: " + known)
 	}
 	fields := []any{&p.Command, &p.Image, &p.Entrypoint, &p.Env, &p.Dir, &p.Files, &p.Init}
-	for _, name := range slices.Sorted(maps.Keys(given)) {
+	for _, name := range sorting.Keys(given) {
 		i := slices.Index(previousFields, name)
 		if i < 0 {
 			return fmt.Errorf("%q is not among its fields: %s; all else is as in the role", name, known)

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -15,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/registers"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -204,7 +204,7 @@ func (r role) convert(dir string) scenarios.Role {
 	case !filepath.IsAbs(c.Dir):
 		c.Dir = filepath.Join(dir, c.Dir)
 	}
-	for _, name := range slices.Sorted(maps.Keys(r.Env)) {
+	for _, name := range sorting.Keys(r.Env) {
 		if value := r.Env[name]; value != nil {
 			name += "=" + string(*value)
 		}
@@ -223,7 +223,7 @@ func (r role) convert(dir string) scenarios.Role {
 	if r.Count != nil {
 		count = *r.Count
 	}
-	if filepath.IsAbs(c.Dir) && program.OnDisk(c.Dir) || slices.ContainsFunc(slices.Sorted(maps.Keys(r.Files)), program.OnDisk) {
+	if filepath.IsAbs(c.Dir) && program.OnDisk(c.Dir) || slices.ContainsFunc(sorting.Keys(r.Files), program.OnDisk) {
 		mode = cmp.Or(mode, "ext4")
 	}
 	return scenarios.Role{Name: r.Name, Count: count, Command: c, Disk: mode != "", SyncCommitsName: mode == "ext4"}

@@ -4,11 +4,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // environment is the variables of a role. A nil value passes on that of this machine.
@@ -22,7 +23,7 @@ func (e *environment) UnmarshalJSON(b []byte) error {
 		return errors.New("it must be a map of NAME: VALUE, or a list of NAME=VALUE; quote an entry that has \": \"")
 	}
 	*e = environment{}
-	for _, name := range slices.Sorted(maps.Keys(values)) {
+	for _, name := range sorting.Keys(values) {
 		var value *literal
 		if err := json.Unmarshal(values[name], &value); err != nil {
 			return fmt.Errorf("%s: %w; quote a value that begins with a bracket", name, err)
@@ -60,7 +61,7 @@ func (r role) oversized() (field string, err error) {
 			return "command", err
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(r.Env)) {
+	for _, name := range sorting.Keys(r.Env) {
 		if value := r.Env[name]; value != nil {
 			if err := check(name + "=" + string(*value)); err != nil {
 				return "env." + name, err
@@ -91,7 +92,7 @@ func (f *File) literalVariables() (all []warning) {
 		step(fmt.Sprintf("roles[%d].init", i), role{Command: r.Init, Disk: diskMode("ext4")})
 		step(fmt.Sprintf("roles[%d].ready", i), role{Command: r.readyCommand()})
 		texts := slices.Clone(r.Command)
-		for _, name := range slices.Sorted(maps.Keys(r.Files)) {
+		for _, name := range sorting.Keys(r.Files) {
 			texts = append(texts, string(r.Files[name]))
 		}
 		if _, own := r.Env["ZOOKEEPER"]; !own && r.containers == nil && f.hasServers() && f.ensembleSize() == 0 && strings.Contains(strings.Join(texts, " "), "${ZOOKEEPER}") {
@@ -124,12 +125,12 @@ func (r role) literalVariables() (all []warning) {
 			check("command", word, strings.ContainsAny(word, " \n"), "write the command as one line, which a shell runs")
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(r.Env)) {
+	for _, name := range sorting.Keys(r.Env) {
 		if value := r.Env[name]; value != nil {
 			check("env."+name, string(*value), false, "write the value itself, or set "+name+" in a command line, which a shell runs")
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(r.Files)) {
+	for _, name := range sorting.Keys(r.Files) {
 		check("files."+name, name, true, "write the name itself")
 		if content := string(r.Files[name]); !r.isScript(name, content) {
 			check("files."+name, content, true, "write the value itself, unless the program replaces variables")

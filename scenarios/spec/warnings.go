@@ -3,7 +3,6 @@ package spec
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -11,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports/correct"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
@@ -75,7 +75,7 @@ func (f *File) unknownRules() (all []warning) {
 			continue
 		}
 		advice := `write the id that a finding has after "rule", such as ME-belief`
-		for _, rule := range slices.Sorted(maps.Keys(correct.Answers())) {
+		for _, rule := range sorting.Keys(correct.Answers()) {
 			if strings.EqualFold(rule, name) {
 				advice = "write " + rule
 			}
@@ -94,7 +94,7 @@ func (f *File) misplacedFiles(dir string) (all []warning) {
 		if filepath.IsAbs(r.Dir) && program.OnDisk(r.Dir) || changesDirectory.MatchString(line) {
 			continue
 		}
-		for _, name := range slices.Sorted(maps.Keys(r.Files)) {
+		for _, name := range sorting.Keys(r.Files) {
 			named := regexp.MustCompile(`(^|[\s='"<])(\./)?` + regexp.QuoteMeta(path.Clean(name)) + `($|[\s'";)])`)
 			if _, err := os.Stat(filepath.Join(start, name)); err == nil || path.IsAbs(name) || !named.MatchString(line) {
 				continue

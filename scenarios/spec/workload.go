@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
@@ -67,7 +68,7 @@ func (w *readyWorkload) commands() (lines map[string]string) {
 	if len(w.Commands) > 0 {
 		lines = map[string]string{}
 	}
-	for _, name := range slices.Sorted(maps.Keys(w.Commands)) {
+	for _, name := range sorting.Keys(w.Commands) {
 		lines[name] = string(w.Commands[name])
 	}
 	return lines
@@ -165,7 +166,7 @@ func (w *readyWorkload) flaw(dir string) (field string, err error) {
 
 func (w *readyWorkload) commandsFlaw() (field string, err error) {
 	names := w.describe().Calls()
-	for _, name := range slices.Sorted(maps.Keys(w.Commands)) {
+	for _, name := range sorting.Keys(w.Commands) {
 		if !slices.Contains(names, name) {
 			return "commands." + name, fmt.Errorf("a %s has no such call; it has %s", w.Kind, strings.Join(names, ", "))
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -72,7 +73,7 @@ func (t Tree) String() string {
 		path := unique.ReplaceAllString(string(z.Path), "GUID")
 		lines = append(lines, line{path, path + describe(z, owners), z.Stat.Czxid})
 	}
-	slices.SortStableFunc(lines, func(a, b line) int {
+	sorting.Stable(lines, func(a, b line) int {
 		return cmp.Or(slices.Compare(strings.Split(a.path, "/"), strings.Split(b.path, "/")), cmp.Compare(a.made, b.made))
 	})
 	var out strings.Builder
@@ -89,7 +90,7 @@ func (t Tree) owners() (all []wire.SessionID) {
 			all = append(all, s)
 		}
 	}
-	slices.SortFunc(all, func(a, b wire.SessionID) int { return cmp.Compare(uint64(a), uint64(b)) })
+	sorting.Func(all, func(a, b wire.SessionID) int { return cmp.Compare(uint64(a), uint64(b)) })
 	return all
 }
 

@@ -2,9 +2,9 @@ package status
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strconv"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // commands is what the admin endpoint answers, as values to be encoded in JSON.
@@ -33,7 +33,7 @@ var commands = map[string]func(*Report) map[string]any{
 }
 
 // Commands returns the names of all.
-func Commands() []string { return slices.Sorted(maps.Keys(commands)) }
+func Commands() []string { return sorting.Keys(commands) }
 
 // Command answers a command; ok is false if there is none of the name.
 func (r *Report) Command(name string) (answer map[string]any, ok bool) {

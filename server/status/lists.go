@@ -1,10 +1,9 @@
 package status
 
 import (
-	"maps"
-	"slices"
 	"strconv"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/node/quorum"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -35,7 +34,7 @@ func (r *Report) votingView() map[string]any {
 
 func (r *Report) watchSummary() map[string]any {
 	total, by := 0, r.watching()
-	for _, s := range slices.Sorted(maps.Keys(by)) {
+	for _, s := range sorting.Keys(by) {
 		total += len(by[s])
 	}
 	return map[string]any{"num_connections": len(by), "num_paths": len(r.Watches.List()), "num_total_watches": total}
@@ -43,7 +42,7 @@ func (r *Report) watchSummary() map[string]any {
 
 func (r *Report) watchesCommand() map[string]any {
 	paths, by := map[string][]wire.Path{}, r.watching()
-	for _, s := range slices.Sorted(maps.Keys(by)) {
+	for _, s := range sorting.Keys(by) {
 		paths[hex(uint64(s))] = by[s]
 	}
 	return map[string]any{"session_id_to_watched_paths": paths}
@@ -51,7 +50,7 @@ func (r *Report) watchesCommand() map[string]any {
 
 func (r *Report) watchesByPath() map[string]any {
 	sessions, by := map[wire.Path][]string{}, r.watching()
-	for _, s := range slices.Sorted(maps.Keys(by)) {
+	for _, s := range sorting.Keys(by) {
 		for _, p := range by[s] {
 			sessions[p] = append(sessions[p], hex(uint64(s)))
 		}

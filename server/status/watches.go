@@ -2,10 +2,10 @@ package status
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -26,7 +26,7 @@ func (r *Report) watching() map[wire.SessionID][]wire.Path {
 
 func (r *Report) wchs(b *strings.Builder) {
 	total, by := 0, r.watching()
-	for _, s := range slices.Sorted(maps.Keys(by)) {
+	for _, s := range sorting.Keys(by) {
 		total += len(by[s])
 	}
 	fmt.Fprintf(b, "%d connections watching %d paths\nTotal watches:%d\n", len(by), len(r.Watches.List()), total)
@@ -34,7 +34,7 @@ func (r *Report) wchs(b *strings.Builder) {
 
 func (r *Report) wchc(b *strings.Builder) {
 	by := r.watching()
-	for _, s := range slices.Sorted(maps.Keys(by)) {
+	for _, s := range sorting.Keys(by) {
 		fmt.Fprintf(b, "0x%x\n", uint64(s))
 		for _, p := range by[s] {
 			fmt.Fprintf(b, "\t%s\n", p)
@@ -47,7 +47,7 @@ func (r *Report) wchp(b *strings.Builder) {
 	by := r.watching()
 	for _, w := range r.Watches.List() {
 		fmt.Fprintf(b, "%s\n", w.Path)
-		for _, s := range slices.Sorted(maps.Keys(by)) {
+		for _, s := range sorting.Keys(by) {
 			if slices.Contains(by[s], w.Path) {
 				fmt.Fprintf(b, "\t0x%x\n", uint64(s))
 			}

@@ -2,11 +2,11 @@ package zoocfg
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/internal/lib/spelling"
 	"github.com/zoobreak/zoobreak/server"
 )
@@ -107,7 +107,7 @@ func intendedKey(unknown string) string {
 		byFolded[foldKey(key)] = key
 	}
 	folded := foldKey(unknown)
-	return byFolded[spelling.Closest(folded, slices.Sorted(maps.Keys(byFolded)), min(len(folded)/12+1, 2))]
+	return byFolded[spelling.Closest(folded, sorting.Keys(byFolded), min(len(folded)/12+1, 2))]
 }
 
 // foldKey removes letter case, and the prefixes that a key has on a Java command line.

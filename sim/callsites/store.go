@@ -1,7 +1,6 @@
 package callsites
 
 import (
-	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -9,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // MinSleep is the shortest sleep that is kept. Shorter ones are waits for replies, or the pauses of a loop.
@@ -45,7 +45,7 @@ func (s *Store) Has(position uint64) bool {
 // Annotate writes down the call sites.
 func (s *Store) Annotate(a *recorded.Annotations) {
 	a.HasSites = true
-	for _, position := range slices.Sorted(maps.Keys(s.sites)) {
+	for _, position := range sorting.Keys(s.sites) {
 		site := s.sites[position]
 		if id := s.Keep(a, site.Lines); id != 0 || len(site.Library) > 0 {
 			a.Sites = append(a.Sites, recorded.Site{Position: position, Stack: id, Inherited: site.Inherited, Library: s.Keep(a, site.Library)})

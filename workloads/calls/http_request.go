@@ -5,13 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"net/url"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/workloads/workload"
 )
 
@@ -57,7 +57,7 @@ func (s *Set) AddHTTP(name string, h HTTP) (field string, err error) {
 	if err := c.setURL(s, strings.TrimSpace(h.URL)); err != nil {
 		return "url", err
 	}
-	for _, key := range slices.Sorted(maps.Keys(h.Headers)) {
+	for _, key := range sorting.Keys(h.Headers) {
 		if err := c.addHeader(s, key, strings.TrimSpace(h.Headers[key])); err != nil {
 			return "headers." + key, err
 		}

@@ -2,10 +2,10 @@ package calls
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/workloads/workload"
 )
 
@@ -34,7 +34,7 @@ func (s *Set) EmptyVariables() []string {
 	if s == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(s.env)), func(name string) bool { return s.env[name] != "" })
+	return slices.DeleteFunc(sorting.Keys(s.env), func(name string) bool { return s.env[name] != "" })
 }
 
 // NamesHost reports whether a call goes to the server that the client has chosen.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/client"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/recipes"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -55,7 +56,7 @@ func (t *tasks) lookAgain(task []byte) {
 	defer cancel()
 	c, dir := direct(t.c), t.dir+"/tasks"
 	names, _, _ := c.Children(ctx, dir)
-	for _, name := range slices.Sorted(slices.Values(names)) {
+	for _, name := range sorting.Sorted(slices.Values(names)) {
 		if data, _, _ := c.Get(ctx, dir+"/"+client.Path(name)); bytes.Equal(data, task) {
 			t.Expect("a task is removed when its result has been read", false, name)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -120,7 +121,7 @@ func (r *reader) tell(line int, before, now map[client.Path]string) {
 	both := map[client.Path]string{}
 	maps.Copy(both, before)
 	maps.Copy(both, now)
-	for _, path := range slices.Sorted(maps.Keys(both)) {
+	for _, path := range sorting.Keys(both) {
 		data, there := now[path]
 		if was, shown := before[path]; shown == there && was == data {
 			continue
@@ -240,7 +241,7 @@ func (r *reader) walk(ctx context.Context, path client.Path, nodes map[client.Pa
 	if errors.Is(err, client.ErrNoNode) {
 		return nil
 	}
-	for _, name := range slices.Sorted(slices.Values(names)) {
+	for _, name := range sorting.Sorted(slices.Values(names)) {
 		if err := r.walk(ctx, path+"/"+client.Path(name), nodes); err != nil {
 			return err
 		}
@@ -251,7 +252,7 @@ func (r *reader) walk(ctx context.Context, path client.Path, nodes map[client.Pa
 // listing is nodes as text, in the order of their paths.
 func listing(nodes map[client.Path]string) string {
 	var all []string
-	for _, path := range slices.Sorted(maps.Keys(nodes)) {
+	for _, path := range sorting.Keys(nodes) {
 		all = append(all, fmt.Sprintf("%s=%s", path, nodes[path]))
 	}
 	return strings.Join(all, " ")

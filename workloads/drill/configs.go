@@ -2,7 +2,6 @@ package drill
 
 import (
 	"context"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/recipes"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -126,7 +126,7 @@ func sawList(op *history.Op, list []string) {
 
 // inOrder returns the non-empty values of entries, in the order of their names.
 func inOrder(entries map[string][]byte) (values []string) {
-	for _, name := range slices.Sorted(maps.Keys(entries)) {
+	for _, name := range sorting.Keys(entries) {
 		if value := entries[name]; len(value) > 0 {
 			values = append(values, string(value))
 		}

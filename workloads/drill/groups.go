@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -253,7 +254,7 @@ func Listed(c client.Client, dir client.Path) func(context.Context, Seen) (Seen,
 				who, _, _ := strings.Cut(n, "-")
 				now.Who = append(now.Who, who)
 			}
-			slices.Sort(now.Who)
+			sorting.Values(now.Who)
 			now.Who = slices.Compact(now.Who)
 			if now.At > last.At {
 				w.Remove(ctx)

@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/opname"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -38,7 +39,7 @@ func (u *user) intrude(op workloads.Op) {
 	u.renewed()
 	u.did(history.Op{Kind: history.Recipe, Name: "intrude", Path: op.Path, Text: op.Value}, 0, func(ctx context.Context, _ *history.Op) error {
 		nodes := u.ephemerals(ctx, op.Path)
-		slices.SortFunc(nodes, func(a, b found) int { return cmp.Compare(a.created, b.created) })
+		sorting.Func(nodes, func(a, b found) int { return cmp.Compare(a.created, b.created) })
 		switch n := len(nodes); op.Value {
 		case "oldest":
 			nodes = nodes[:min(n, 1)]
@@ -73,7 +74,7 @@ func (u *user) ephemerals(ctx context.Context, path client.Path) (all []found) {
 	if stat.EphemeralOwner != 0 {
 		return []found{{path, stat.Czxid}}
 	}
-	for _, name := range slices.Sorted(slices.Values(names)) {
+	for _, name := range sorting.Sorted(slices.Values(names)) {
 		all = append(all, u.ephemerals(ctx, client.Path(strings.TrimSuffix(string(path), "/")+"/"+name))...)
 	}
 	return all

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -164,6 +165,6 @@ func drawIntrusions(key rng.Key, c Cast, of []workloads.Op) (ops []workloads.Op)
 			ops = append(ops, workloads.Op{Client: c.Intruder, At: at, Do: Intrude, Path: of[0].Path, Value: rng.Pick(k.Of("which"), intrusions...)})
 		}
 	}
-	slices.SortStableFunc(ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) })
 	return ops
 }

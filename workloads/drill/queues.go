@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strconv"
 	"time"
 
@@ -13,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -132,7 +131,7 @@ func (w *worker) on(ctx context.Context, dir client.Path, do func(q *Queue) erro
 }
 
 func (w *worker) closeAll() {
-	for _, dir := range slices.Sorted(maps.Keys(w.queues)) {
+	for _, dir := range sorting.Keys(w.queues) {
 		w.queues[dir].Close()
 	}
 	clear(w.queues)

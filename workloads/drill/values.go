@@ -2,14 +2,13 @@ package drill
 
 import (
 	"context"
-	"maps"
-	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -66,7 +65,7 @@ func (o *opened[T]) get(ctx context.Context, dir client.Path) (Opened[T], error)
 // all carries out the operations, and lets go of everything.
 func (o *opened[T]) all(do func(*opened[T], workloads.Op)) {
 	o.each(func(op workloads.Op) { do(o, op) })
-	for _, dir := range slices.Sorted(maps.Keys(o.kept)) {
+	for _, dir := range sorting.Keys(o.kept) {
 		o.let(dir)
 	}
 }

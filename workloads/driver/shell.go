@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/workloads/workload"
 )
 
@@ -40,7 +40,7 @@ type commandCrash struct {
 
 // Shell returns the arguments and the environment of the program that runs the command lines.
 func Shell(commands map[string]string) (args, env []string) {
-	for _, name := range slices.Sorted(maps.Keys(commands)) {
+	for _, name := range sorting.Keys(commands) {
 		env = append(env, "ZOOBREAK_CALL_"+name+"="+commands[name])
 	}
 	return []string{"bash", "-c", shellDriver}, env

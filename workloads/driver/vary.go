@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 	"github.com/zoobreak/zoobreak/workloads/workload"
@@ -43,7 +44,7 @@ func (c *Config) Vary(run rng.Key, rules engine.Rules, ops []workloads.Op, fault
 			s.add(ops[r.IntN(len(ops))].Client, clock.Span(at)-readAhead, workload.Choice{Do: workload.Read})
 		}
 	}
-	slices.SortStableFunc(s.ops, func(a, b workloads.Op) int { return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.At, b.At)) })
+	sorting.Stable(s.ops, func(a, b workloads.Op) int { return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.At, b.At)) })
 	return s.ops
 }
 

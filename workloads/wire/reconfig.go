@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -34,7 +35,7 @@ func DrawReconfigs(key rng.Key, client, clients, servers, count int, over time.D
 		}
 		ops = append(ops, look, change)
 	}
-	slices.SortStableFunc(ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) })
 	if client < clients {
 		ops = slices.Insert(ops, 0, workloads.Op{Client: client, Do: "auth", Value: Super})
 	}

@@ -1,9 +1,7 @@
 package wire
 
 import (
-	"maps"
-	"slices"
-
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -18,7 +16,7 @@ func newWatches() watches {
 // is the older of the two requests for it.
 func (w *watches) request(seen wire.Zxid) (r wire.Request, any bool) {
 	list := func(m map[string]bool) []string { // never null, which is refused
-		return append([]string{}, slices.Sorted(maps.Keys(m))...)
+		return append([]string{}, sorting.Keys(m)...)
 	}
 	r = wire.Request{
 		Xid: wire.XidSetWatches, Op: wire.OpSetWatches, RelativeZxid: seen,

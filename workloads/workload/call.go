@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/history/opname"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // The names of calls.
@@ -55,7 +56,7 @@ type Reply struct {
 }
 
 // All returns the values of a set or a log.
-func (r Reply) All() []string { return slices.Concat(r.Values, slices.Sorted(maps.Values(r.Entries))) }
+func (r Reply) All() []string { return slices.Concat(r.Values, sorting.Sorted(maps.Values(r.Entries))) }
 
 // Op returns the operation that a call begins in a history.
 func (c Call) Op() history.Op {

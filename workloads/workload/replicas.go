@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/opname"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // comparison reads everything at each server, in rounds, until those that answer agree or have had enough time for that.
@@ -70,6 +71,6 @@ func (c *comparison) endRound() {
 }
 
 func sameContent(a, b Reply) bool {
-	members := func(r Reply) []string { return slices.Compact(slices.Sorted(slices.Values(r.Values))) }
+	members := func(r Reply) []string { return slices.Compact(sorting.Sorted(slices.Values(r.Values))) }
 	return a.Value == b.Value && maps.Equal(a.Entries, b.Entries) && slices.Equal(members(a), members(b))
 }

@@ -3,7 +3,6 @@ package workload
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/history/opname"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Suspects returns those warnings. A broken server can produce the same histories, so the violations stay findings.
@@ -71,7 +71,7 @@ func shiftedOffsets(reads []*history.Op, writes map[string]*history.Op) *history
 		if read.Result.Decode(&entries) != nil {
 			return nil // not a log
 		}
-		for _, offset := range slices.Sorted(maps.Keys(entries)) {
+		for _, offset := range sorting.Keys(entries) {
 			var appended int64
 			if write := writes[entries[offset]]; write == nil || write.Status != history.OK || write.Result.Decode(&appended) != nil {
 				continue

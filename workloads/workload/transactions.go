@@ -1,7 +1,6 @@
 package workload
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 	"time"
@@ -9,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/transactions"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/opname"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Transactions come in rounds, in which all clients run theirs without a pause. That makes them overlap, and bounds their number
@@ -123,7 +123,7 @@ func (a *attempt) readLists(after time.Duration) {
 	for _, value := range a.missing() {
 		keys[a.keyOf[value]] = true
 	}
-	a.readSomeLists(after, slices.Sorted(maps.Keys(keys)))
+	a.readSomeLists(after, sorting.Keys(keys))
 }
 
 func (a *attempt) readSomeLists(after time.Duration, keys []int) {

@@ -2,13 +2,13 @@ package zoorapid
 
 import (
 	"cmp"
-	"slices"
 	"time"
 
 	"pgregory.net/rapid"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -22,7 +22,7 @@ func Plan(s *scenarios.Scenario) *rapid.Generator[*scenarios.Plan] {
 		if len(s.Faults.Kinds) > 0 && s.Faults.Max > 0 {
 			p.Faults = rapid.SliceOfN(clause(s.Faults), 0, s.Faults.Max).Draw(t, "faults")
 		}
-		slices.SortStableFunc(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
+		sorting.Stable(p.Faults, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 		if len(p.Ops) > 0 {
 			p.Ops = p.Ops[:rapid.IntRange(0, len(p.Ops)).Draw(t, "operations")]
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -142,6 +143,6 @@ func (e Excuse) Count(all *[]recorded.Excused, rule, message string, positions [
 	noun := nouns[e.kind]
 	*all = recorded.AddExcused(*all, recorded.Excused{
 		Name: e.Name, Count: 1, One: noun[0], Many: noun[1], When: e.When, Remedy: e.Remedy, Defect: e.DefectName(),
-		Rule: rule, Message: message, Evidence: slices.Compact(slices.Sorted(slices.Values(positions))),
+		Rule: rule, Message: message, Evidence: slices.Compact(sorting.Sorted(slices.Values(positions))),
 	})
 }

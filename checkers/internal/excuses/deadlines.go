@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Deadline is by when a deposed holder should have let go, if nothing was in its way.
@@ -50,7 +51,7 @@ func (d Deadline) Earliest() clock.Instant {
 // because the holder may have to ask again. To notice a silence it need not, so a halt then counts only with its length, and with
 // some time to catch up.
 func (d Deadline) after(spans []span) (due clock.Instant, last span) {
-	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.from, b.from) })
+	sorting.Func(spans, func(a, b span) int { return cmp.Compare(a.from, b.from) })
 	since, covered := d.Since, d.Since
 	for _, s := range spans {
 		if s.to <= since || s.from >= since.Add(d.Allowed) {

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -19,7 +20,7 @@ func OfOverlap(x *held.Index, kind Kind, o held.Overlap) (*held.Hold, Excuse) {
 		all[i] = ofPair(x, kind, first, o.Second)
 		results[i] = all[i].Result
 	}
-	i := slices.Index(results, slices.Sorted(slices.Values(results))[len(results)-o.Room])
+	i := slices.Index(results, sorting.Sorted(slices.Values(results))[len(results)-o.Room])
 	e := all[i]
 	e.Shape = "overlap " + e.Shape
 	e.Proof = append(e.Proof, o.Second.Evidence)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -288,7 +289,7 @@ func (t *tenancy[S]) narrow() {
 			over = append(over, returned{g.Token, g.Return})
 		}
 	}
-	slices.SortFunc(over, func(a, b returned) int { return cmp.Compare(a.token, b.token) })
+	sorting.Func(over, func(a, b returned) int { return cmp.Compare(a.token, b.token) })
 	for i := len(over) - 2; i >= 0; i-- {
 		over[i].at = min(over[i].at, over[i+1].at)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/net/capture"
 )
 
@@ -110,6 +111,6 @@ func knownStreams(c *capture.Capture) []*stream {
 }
 
 func bySending(all []*Call) []*Call {
-	slices.SortStableFunc(all, func(a, b *Call) int { return cmp.Compare(a.Request.Sent, b.Request.Sent) })
+	sorting.Stable(all, func(a, b *Call) int { return cmp.Compare(a.Request.Sent, b.Request.Sent) })
 	return all
 }

@@ -5,10 +5,11 @@ import (
 	"cmp"
 	"encoding/binary"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 const http2Preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
@@ -93,7 +94,7 @@ func (s *stream) http2Calls() (all []*Call) {
 		return nil
 	}
 	requests, replies := http2Halves(s.dialer.data, len(http2Preface)), http2Halves(s.listener.data, 0)
-	for _, id := range slices.Sorted(maps.Keys(requests)) {
+	for _, id := range sorting.Keys(requests) {
 		q, r := requests[id], cmp.Or(replies[id], &http2Half{})
 		if q.headers[":path"] == "" {
 			continue

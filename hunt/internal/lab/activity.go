@@ -10,6 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/hunt/trial"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
 
@@ -37,7 +38,7 @@ func (l *Lab) Activity() Activity {
 func (a Activity) Purposes() string {
 	var parts []string
 	sum := 0
-	for _, p := range slices.Sorted(maps.Keys(a.ByPurpose)) {
+	for _, p := range sorting.Keys(a.ByPurpose) {
 		parts, sum = append(parts, fmt.Sprint(a.ByPurpose[p], " ", p)), sum+a.ByPurpose[p]
 	}
 	return fmt.Sprintf("Runs by purpose, %d in all: %s.", sum, cmp.Or(strings.Join(parts, ", "), "none"))
@@ -46,7 +47,7 @@ func (a Activity) Purposes() string {
 // Unshared says why many runs repeat their start-up, or returns "". A few do in any hunt.
 func (a Activity) Unshared() string {
 	const few, oneIn = 2, 3
-	for _, why := range slices.Sorted(maps.Keys(a.unshared)) {
+	for _, why := range sorting.Keys(a.unshared) {
 		if runs := a.unshared[why]; runs > few && runs*oneIn >= a.Runs {
 			return fmt.Sprintf("%d of %d runs have repeated the start-up: %s", runs, a.Runs, why)
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/trial"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -193,7 +194,7 @@ func signatures(o *outcome.Outcome) (all []string) {
 	for _, f := range o.Findings() {
 		all = append(all, f.Signature)
 	}
-	slices.Sort(all)
+	sorting.Values(all)
 	return slices.Compact(all)
 }
 

@@ -2,7 +2,6 @@ package lab
 
 import (
 	"errors"
-	"maps"
 	"slices"
 	"sync"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
 
@@ -137,7 +137,7 @@ func (r *Runner) auditStop(t trial.Trial, restored *outcome.Outcome) (trial.Resu
 // change runs, the recent passes prove nothing, and it repeats them. A scenario also counts if an error cuts that short.
 func (r *Runner) FinishAudits() (hidden int, _ error) {
 	r.mu.Lock()
-	scenarios := slices.Sorted(maps.Keys(r.audits))
+	scenarios := sorting.Keys(r.audits)
 	r.mu.Unlock()
 	for _, scenario := range scenarios {
 		found, err := r.finishAudit(scenario)

@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/trial"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
@@ -46,6 +47,6 @@ func openFindings(out *outcome.Outcome, accepted []string) (overlaps []outcome.F
 			others = append(others, f.Signature)
 		}
 	}
-	slices.Sort(others)
+	sorting.Values(others)
 	return overlaps, others
 }

@@ -18,7 +18,7 @@ func TestAQueueIsASliceWithTwoEnds(t *testing.T) {
 			"push": func(t *rapid.T) {
 				for range rapid.IntRange(1, 5).Draw(t, "many") {
 					next++
-					Push(&q, next)
+					fifo.Push(&q, next)
 					model = append(model, next)
 				}
 			},
@@ -26,11 +26,11 @@ func TestAQueueIsASliceWithTwoEnds(t *testing.T) {
 				if len(model) == 0 {
 					t.Skip()
 				}
-				require.Equal(t, model[0], *First(&q))
-				require.Equal(t, model[0], Pop(&q))
+				require.Equal(t, model[0], *fifo.First(&q))
+				require.Equal(t, model[0], fifo.Pop(&q))
 				model = model[1:]
 			},
-			"": func(t *rapid.T) { require.Equal(t, len(model), Len(&q)) },
+			"": func(t *rapid.T) { require.Equal(t, len(model), fifo.Len(&q)) },
 		})
 	})
 }
@@ -39,10 +39,10 @@ func TestAQueueIsASliceWithTwoEnds(t *testing.T) {
 func TestMemoryIsUsedAgain(t *testing.T) {
 	var q fifo.Queue[[100]byte]
 	for range 4 {
-		Push(&q, [100]byte{})
+		fifo.Push(&q, [100]byte{})
 	}
 	require.Zero(t, testing.AllocsPerRun(1000, func() {
-		Push(&q, [100]byte{})
-		Pop(&q)
+		fifo.Push(&q, [100]byte{})
+		fifo.Pop(&q)
 	}))
 }

@@ -15,7 +15,9 @@ const permit = "//tidy:order-free"
 var mapIterators = map[string]bool{"maps.Keys": true, "maps.Values": true, "maps.All": true}
 
 // sorters take an iterator and forget its order.
-var sorters = map[string]bool{"slices.Sorted": true, "slices.SortedFunc": true, "slices.SortedStableFunc": true}
+var sorters = map[string]bool{
+	"slices.Sorted": true, "slices.SortedFunc": true, "slices.SortedStableFunc": true, modulePrefix + "internal/lib/sorting.Sorted": true,
+}
 
 // checkOrder complains about iterations over maps whose order could be observed, and
 // about permits that give no reason or permit nothing.

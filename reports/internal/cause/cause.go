@@ -2,7 +2,6 @@ package cause
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 	"unicode"
@@ -13,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Violation is what is to be explained.
@@ -159,7 +159,7 @@ func Choose(x *held.Index, v Violation) Cause {
 	c.addComebacks()
 	c.addWatches()
 	unconnected := c.addReturns()
-	slices.SortStableFunc(c.steps, func(a, b Step) int { return a.Rank - b.Rank })
+	sorting.Stable(c.steps, func(a, b Step) int { return a.Rank - b.Rank })
 	c.followWait()
 	c.linkCommits()
 	c.linkLateCommits()
@@ -171,7 +171,7 @@ func Choose(x *held.Index, v Violation) Cause {
 	return found
 }
 
-func (c *chooser) processes() []int { return slices.Sorted(maps.Keys(c.involved)) }
+func (c *chooser) processes() []int { return sorting.Keys(c.involved) }
 
 // add chooses an event, or improves its rank.
 func (c *chooser) add(e Event, rank int) *Step {
@@ -200,7 +200,7 @@ func (c *chooser) anchors() (all []moment) {
 		}
 	}
 	all = slices.DeleteFunc(all, func(m moment) bool { return m.process == 0 })
-	slices.SortFunc(all, func(a, b moment) int { return cmp.Compare(b.position, a.position) })
+	sorting.Func(all, func(a, b moment) int { return cmp.Compare(b.position, a.position) })
 	for _, m := range all {
 		if isPut(m.Fact) { // an item that is lost or repeated is more often the consumer's doing
 			c.involve(m.process, 2)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // goroutines guesses whether two stacks of a process are of one goroutine, since a history has no goroutine ids. It
@@ -25,7 +26,7 @@ func goroutinesOf(log *history.Log) goroutines {
 		}
 	}
 	waits = slices.DeleteFunc(waits, func(w recorded.Sleep) bool { return w.Ended || !g.known(w.Stack) })
-	slices.SortStableFunc(waits, func(a, b recorded.Sleep) int { return cmp.Compare(a.From, b.From) })
+	sorting.Stable(waits, func(a, b recorded.Sleep) int { return cmp.Compare(a.From, b.From) })
 	var open []recorded.Sleep
 	for _, w := range waits {
 		open = slices.DeleteFunc(open, func(o recorded.Sleep) bool { return o.Until <= w.From })

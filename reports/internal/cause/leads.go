@@ -2,12 +2,12 @@ package cause
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Sign is the trace that a kind of mistake leaves in a stall. The lower, the less often a correct program leaves it too.
@@ -84,8 +84,8 @@ func (c *chooser) findLeads() []Lead {
 	if op := c.droppedWrite(); op != nil {
 		all = append(all, c.leadTo(Dropped, op))
 	}
-	processes := slices.Concat(c.processes(), slices.Sorted(maps.Keys(c.trails)))
-	slices.Sort(processes)
+	processes := slices.Concat(c.processes(), sorting.Keys(c.trails))
+	sorting.Values(processes)
 	for _, p := range slices.Compact(processes) {
 		if p != 0 {
 			all = slices.Concat(all, c.staleReads(p), c.unrepairedWrites(p), c.lostNodes(p), c.stoppedThreads(p))
@@ -95,7 +95,7 @@ func (c *chooser) findLeads() []Lead {
 		return (slices.ContainsFunc(c.Facts, isView) || c.Hangs && l.Sign > Raced) && c.rankOf(l.Process) != 0
 	}
 	all = slices.DeleteFunc(all, isBystander)
-	slices.SortStableFunc(all, func(a, b Lead) int {
+	sorting.Stable(all, func(a, b Lead) int {
 		return cmp.Or(cmp.Compare(a.Sign, b.Sign), cmp.Compare(c.rankOf(a.Process), c.rankOf(b.Process)))
 	})
 	return all
@@ -152,7 +152,7 @@ func (c *chooser) blame(process int) {
 	if process == 0 || c.rankOf(process) == 0 && len(c.Ops) > 0 {
 		return
 	}
-	for _, other := range slices.Sorted(maps.Keys(c.involved)) {
+	for _, other := range sorting.Keys(c.involved) {
 		c.involved[other] = max(c.involved[other], 1)
 	}
 	c.involved[process] = 0

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // minSleep tells a goroutine that is stuck from one that has just paused, or waits for a reply.
@@ -78,7 +79,7 @@ func (c *chooser) sleepsAtViolation(process int) (all []*recorded.Sleep) {
 			all = append(all, s)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b *recorded.Sleep) int { return cmp.Compare(b.From, a.From) })
+	sorting.Stable(all, func(a, b *recorded.Sleep) int { return cmp.Compare(b.From, a.From) })
 	return all
 }
 

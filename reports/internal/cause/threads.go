@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // This file finds the threads that have died, fallen silent, blocked, or got into a loop.
@@ -108,7 +109,7 @@ func (c *chooser) lastWords(process int) *history.Op {
 			troubles = append(troubles, op)
 		}
 	}
-	slices.SortFunc(troubles, byCall)
+	sorting.Func(troubles, byCall)
 	return held.Last(troubles, func(op *history.Op) bool {
 		last := c.lastOfThread(op)
 		return last != nil && last.Call <= op.Call && c.runsOn(op) && c.end.Sub(op.CallAt) > maxPause

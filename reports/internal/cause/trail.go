@@ -2,11 +2,11 @@ package cause
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // moment is an event at the place where its process learned of it.
@@ -48,7 +48,7 @@ func trails(log *history.Log, v Violation) map[int][]moment {
 			all = append(all, moment{Event{Call: c}, c.From, 0, c.Sent}, moment{Event{Call: c}, c.To, 0, c.Sent})
 		}
 	}
-	slices.SortStableFunc(all, moment.compare)
+	sorting.Stable(all, moment.compare)
 	byProcess := map[int][]moment{}
 	for _, m := range all {
 		byProcess[m.process] = append(byProcess[m.process], m)
@@ -59,13 +59,13 @@ func trails(log *history.Log, v Violation) map[int][]moment {
 // requestsOf returns those of each process in the order of their calls.
 func requestsOf(trails map[int][]moment) map[int][]*history.Op {
 	sent := map[int][]*history.Op{}
-	for _, p := range slices.Sorted(maps.Keys(trails)) {
+	for _, p := range sorting.Keys(trails) {
 		for _, m := range trails[p] {
 			if m.Op != nil && m.Op.Kind == history.Wire && !isSetWatches(m.Op) {
 				sent[p] = append(sent[p], m.Op)
 			}
 		}
-		slices.SortFunc(sent[p], byCall)
+		sorting.Func(sent[p], byCall)
 	}
 	return sent
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -116,7 +117,7 @@ func (c *chooser) returns(op *history.Op, view *history.Fact) bool {
 	if len(parts) != 1 || !isRead(op) || op.Status != history.OK {
 		return false
 	}
-	p, children := parts[0], slices.Sorted(slices.Values(view.Guest.Children))
+	p, children := parts[0], sorting.Sorted(slices.Values(view.Guest.Children))
 	if view.Kind == history.DeclaredChildren {
 		return isListing(op) && len(children) == len(p.Children)+p.More && slices.Equal(children[:len(p.Children)], p.Children)
 	}

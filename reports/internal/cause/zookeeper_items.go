@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -71,7 +72,7 @@ func (c *chooser) courses() (all []*item) {
 		if len(it.stages) > 0 && it.last().in == x.in {
 			it.stages = it.stages[:len(it.stages)-1]
 		}
-		state := it.kind + ":" + strings.Join(slices.Sorted(maps.Values(it.nodes)), ",")
+		state := it.kind + ":" + strings.Join(sorting.Sorted(maps.Values(it.nodes)), ",")
 		it.stages, it.persistent = append(it.stages, stage{state, x}), it.persistent || !ephemeral[x.Path]
 	}
 	return all
@@ -214,7 +215,7 @@ func (c *chooser) handsOver(x change) bool {
 // and one of the process that has changed it more than that of a rival.
 func (c *chooser) lastLook(last change) (found *history.Op) {
 	best := 0
-	for _, p := range slices.Sorted(maps.Keys(c.trails)) {
+	for _, p := range sorting.Keys(c.trails) {
 		for _, op := range c.sent[p] {
 			score := 0
 			switch {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -279,8 +280,8 @@ func (c *chooser) addClaims() {
 // addReaders involves each process that reads a changed node or lists its parent, and adds its reads on both sides of the change.
 func (c *chooser) addReaders() {
 	const maxPivots = 4
-	unblamed := !slices.Contains(slices.Sorted(maps.Values(c.involved)), 0)
-	for _, process := range slices.Sorted(maps.Keys(c.trails)) {
+	unblamed := !slices.Contains(sorting.Sorted(maps.Values(c.involved)), 0)
+	for _, process := range sorting.Keys(c.trails) {
 		for _, pivot := range c.tree.pivots[:min(len(c.tree.pivots), maxPivots)] {
 			reads := readsAround(c.trails[process], pivot)
 			if process == 0 || len(reads) == 0 {

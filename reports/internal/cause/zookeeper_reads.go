@@ -2,13 +2,13 @@ package cause
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -104,7 +104,7 @@ func (c *chooser) signOfRead(op *history.Op, watch *held.Watch, missed *history.
 func (c *chooser) isTakenOver(request *history.Op, after uint64) bool {
 	if c.alike == nil {
 		c.alike = map[requestKey][]*history.Op{}
-		for _, p := range slices.Sorted(maps.Keys(c.sent)) {
+		for _, p := range sorting.Keys(c.sent) {
 			for _, op := range c.sent[p] {
 				key := c.keyOfRequest(op)
 				c.alike[key] = append(c.alike[key], op)
@@ -136,7 +136,7 @@ func (c *chooser) isPivot(f *history.Fact) bool {
 
 // sleepsThroughOnset reports whether a goroutine that relies on watches has missed the write with which a condition stopped holding.
 func (c *chooser) sleepsThroughOnset() bool {
-	for _, p := range slices.Sorted(maps.Keys(c.sent)) {
+	for _, p := range sorting.Keys(c.sent) {
 		for _, l := range c.staleReads(p) {
 			watches := func(op *history.Op) bool {
 				return op.Watches && c.goroutines.same(l.Stack, c.goroutines.SiteOf(op.Call))

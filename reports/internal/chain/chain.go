@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/traffic/protocol"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Anchor is an event of the evidence: an operation, or the failure of a process.
@@ -85,7 +86,7 @@ func Follow(calls []*protocol.Call, anchors []Anchor) []*Link {
 			s.add(c, Nearby)
 		}
 	}
-	slices.SortStableFunc(s.links, func(a, b *Link) int { return cmp.Compare(a.Reason, b.Reason) })
+	sorting.Stable(s.links, func(a, b *Link) int { return cmp.Compare(a.Reason, b.Reason) })
 	return s.links
 }
 

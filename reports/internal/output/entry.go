@@ -2,7 +2,6 @@ package output
 
 import (
 	"cmp"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Entry is a line that a program printed, with the stack trace or the other lines that belong to it.
@@ -58,10 +58,10 @@ func Entries(log *history.Log) (all []*Entry) {
 			}
 		}
 	}
-	for _, process := range slices.Sorted(maps.Keys(lines)) {
+	for _, process := range sorting.Keys(lines) {
 		all = append(all, join(lines[process])...)
 	}
-	slices.SortStableFunc(all, func(a, b *Entry) int { return cmp.Compare(a.Notes[0].Call, b.Notes[0].Call) })
+	sorting.Stable(all, func(a, b *Entry) int { return cmp.Compare(a.Notes[0].Call, b.Notes[0].Call) })
 	return all
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/logline"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 var (
@@ -82,7 +83,7 @@ func Notable(entries []*Entry, unusual []uint64) (picks []*Pick) {
 		}
 		picks = append(picks, p)
 	}
-	slices.SortStableFunc(picks, func(a, b *Pick) int { return cmp.Compare(b.score, a.score) })
+	sorting.Stable(picks, func(a, b *Pick) int { return cmp.Compare(b.score, a.score) })
 	return picks
 }
 

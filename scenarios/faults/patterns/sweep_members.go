@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
 )
@@ -36,7 +37,7 @@ func WithReconfigs(key rng.Key, p Plan, clients int) []workloads.Op {
 		ops = append(ops, workloads.Op{Client: 1 + int(k.Of("client").Below(uint64(clients))), At: clock.Span(at), Do: "reconfig", Value: reconfigText(k, roles, next)})
 		roles, at = next, at+time.Duration(workloads.AnyOrder(k.Of("next"), 50*time.Millisecond, 1600*time.Millisecond))
 	}
-	slices.SortStableFunc(ops, func(a, b workloads.Op) int { return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.At, b.At)) })
+	sorting.Stable(ops, func(a, b workloads.Op) int { return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.At, b.At)) })
 	return ops
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -90,7 +91,7 @@ func (s *System) lastRound() (round []lastWrite) {
 			round = append(round, lastWrite{allClasses.selector(i + 1), c.LastWrite})
 		}
 	}
-	slices.SortStableFunc(round, func(a, b lastWrite) int { return cmp.Compare(a.at, b.at) })
+	sorting.Stable(round, func(a, b lastWrite) int { return cmp.Compare(a.at, b.at) })
 	return round[max(0, len(round)-lastClasses):]
 }
 

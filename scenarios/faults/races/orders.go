@@ -2,10 +2,9 @@ package races
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault/caveats"
 )
 
@@ -43,8 +42,8 @@ const mostClasses = 200
 
 // Sum adds the orders of a run to those of a hunt, which may be nil, and returns the result.
 func Sum(sum, more recorded.Orders) recorded.Orders {
-	for _, first := range slices.Sorted(maps.Keys(more)) {
-		for _, second := range slices.Sorted(maps.Keys(more[first])) {
+	for _, first := range sorting.Keys(more) {
+		for _, second := range sorting.Keys(more[first]) {
 			if sum[first][second] > 0 || len(sum) < mostClasses && len(sum[first]) < mostClasses {
 				sum = add(sum, first, second, more[first][second])
 			}
@@ -57,8 +56,8 @@ func Sum(sum, more recorded.Orders) recorded.Orders {
 func Lines(orders recorded.Orders, verbose bool) []string {
 	var oneWay []string
 	both := 0
-	for _, first := range slices.Sorted(maps.Keys(orders)) {
-		for _, second := range slices.Sorted(maps.Keys(orders[first])) {
+	for _, first := range sorting.Keys(orders) {
+		for _, second := range sorting.Keys(orders[first]) {
 			if orders[second][first] == 0 {
 				oneWay = append(oneWay, fmt.Sprintf("  %s before %s", first, second))
 			} else if first <= second {

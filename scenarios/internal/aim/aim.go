@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -107,7 +108,7 @@ func (w World) Aim(faults []fault.Clause, seed uint64) []fault.Clause {
 			aimed = append(aimed, d)
 		}
 	}
-	slices.SortStableFunc(aimed, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(aimed, func(a, b fault.Clause) int { return cmp.Compare(a.At, b.At) })
 	return aimed
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -97,7 +98,7 @@ func (a *aiming) requestsFor(c fault.Clause, key rng.Key) []Occasion {
 		}
 	}
 	requests := slices.DeleteFunc(slices.Clone(a.Occasions), func(o Occasion) bool { return o.Event != fault.OnRequest })
-	slices.SortStableFunc(requests, func(x, y Occasion) int { return slices.Compare(rank(x), rank(y)) })
+	sorting.Stable(requests, func(x, y Occasion) int { return slices.Compare(rank(x), rank(y)) })
 	return requests
 }
 

@@ -1,7 +1,6 @@
 package deployment
 
 import (
-	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -9,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
@@ -102,7 +102,7 @@ func (d *Deployment) Restarting() (clients []int) {
 			clients = append(clients, r.client)
 		}
 	}
-	slices.Sort(clients)
+	sorting.Values(clients)
 	return clients
 }
 

@@ -2,12 +2,12 @@ package deployment
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 	"github.com/zoobreak/zoobreak/sim/host/view"
@@ -181,7 +181,7 @@ func (a Archives) collect(role string, read func(name string) []byte) {
 
 // warnings names the roles whose archives the JVM has refused to make.
 func (a Archives) warnings() (all []history.Warning) {
-	for _, role := range slices.Concat(slices.Sorted(maps.Keys(a.ofHosts)), slices.Sorted(maps.Keys(a.ofModules))) {
+	for _, role := range slices.Concat(sorting.Keys(a.ofHosts), sorting.Keys(a.ofModules)) {
 		for _, reason := range a.of(role).Failures() {
 			all = append(all, history.Warning{
 				Kind: warnings.MachineLimit, Verbose: true, Subject: role,

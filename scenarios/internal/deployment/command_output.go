@@ -10,6 +10,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
 	"github.com/zoobreak/zoobreak/sim/host/trap"
@@ -73,7 +74,7 @@ func logFiles(h trap.Host) (all []history.File) {
 		return c.Removed || c.Mode&fs.TypeMask != fs.TypeRegular || c.Size == 0 || !logName.MatchString(c.Path)
 	})
 	rank := map[bool]int{false: 1}
-	slices.SortStableFunc(changes, func(a, b fs.Change) int {
+	sorting.Stable(changes, func(a, b fs.Change) int {
 		return rank[strings.HasSuffix(a.Path, ".log")] - rank[strings.HasSuffix(b.Path, ".log")]
 	})
 	room := maxLogBytes

@@ -4,11 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 	"time"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
@@ -19,7 +18,7 @@ func (d *Deployment) dumpArchives() {
 	if a.lists == nil {
 		return
 	}
-	for _, role := range slices.Sorted(maps.Keys(a.ofHosts)) {
+	for _, role := range sorting.Keys(a.ofHosts) {
 		lists := map[string][]byte{}
 		for _, list := range a.lists[role] {
 			lists[list.name] = list.content
@@ -32,12 +31,12 @@ func (d *Deployment) dumpArchives() {
 		content, _ := d.runApart(p, result) // an empty archive says that the JVM has failed
 		return content
 	}
-	for _, role := range slices.Sorted(maps.Keys(a.former)) {
+	for _, role := range sorting.Keys(a.former) {
 		if archive := a.former[role]; archive.IsSimulated() && !archive.Exists() && archive.Dump(a.contents(role), run) != nil {
 			delete(a.former, role)
 		}
 	}
-	for _, role := range slices.Sorted(maps.Keys(a.ofImages)) {
+	for _, role := range sorting.Keys(a.ofImages) {
 		if archive := a.ofImages[role]; !archive.Exists() && archive.Dump(a.contents(role), run) != nil {
 			delete(a.ofImages, role)
 		}

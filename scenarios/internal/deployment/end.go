@@ -9,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/workloads/driver"
 )
 
@@ -128,7 +129,7 @@ func (d *Deployment) backgroundCrashes() (all []recorded.BackgroundCrash) {
 	for _, g := range d.guests {
 		all = append(all, g.BackgroundCrashes()...)
 	}
-	slices.SortStableFunc(all, func(a, b recorded.BackgroundCrash) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(all, func(a, b recorded.BackgroundCrash) int { return cmp.Compare(a.At, b.At) })
 	return all
 }
 

@@ -2,13 +2,13 @@ package deployment
 
 import (
 	"fmt"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Logs, caches, temporary files and the output of tools are meant to be private, or are read by nobody.
@@ -25,7 +25,7 @@ func looksShared(file string) bool {
 
 // usedVolume reports whether a process has created anything in a volume.
 func (d *Deployment) usedVolume() bool {
-	for _, name := range slices.Sorted(maps.Keys(d.volumes)) {
+	for _, name := range sorting.Keys(d.volumes) {
 		if d.volumes[name].WasUsed() {
 			return true
 		}
@@ -46,7 +46,7 @@ func (d *Deployment) unsharedFiles() []history.Warning {
 			}}
 		}
 		seen = append(seen, own...)
-		slices.Sort(seen)
+		sorting.Values(seen)
 	}
 	return nil
 }

@@ -2,7 +2,6 @@ package runner
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/internal/lib/secret"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Secrets are masked in what leaves a run. Programs, the digest and the data that checkers compare have the true values.
@@ -167,7 +167,7 @@ func loginsInSources(log *history.Log) (all []string) {
 // maskedArguments lets the process that saves a finding mask a login in a command, without being told that login.
 func (w *world) maskedArguments() recorded.MaskedArguments {
 	var all recorded.MaskedArguments
-	for _, role := range slices.Sorted(maps.Keys(w.scenario.Arguments)) {
+	for _, role := range sorting.Keys(w.scenario.Arguments) {
 		if spans := w.secrets.Mask().Spans(w.scenario.Arguments[role]); spans != nil {
 			if all == nil {
 				all = recorded.MaskedArguments{}

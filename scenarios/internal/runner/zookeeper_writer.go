@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim"
 	"github.com/zoobreak/zoobreak/wire"
@@ -114,7 +115,7 @@ func (ws *writers) run(bursts []clock.Instant) {
 				ops = append(ops, burst(target, ws.key.Of(string(target.Path)).Int(uint64(ws.hosts)).Int(uint64(i)), at, fmt.Sprintf("%d.%d", ws.hosts, i))...)
 			}
 		}
-		slices.SortStableFunc(ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) })
+		sorting.Stable(ops, func(a, b workloads.Op) int { return cmp.Compare(a.At, b.At) })
 		boot := w.service.Client(runchecks.ProbeClient, ops)
 		p := w.sim.AddProcess(fmt.Sprint(writerNetwork, ws.hosts), boot)
 		ws.started = append(ws.started, p)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/disk"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // The audits of a disk never write to it. They read it through these views.
@@ -48,7 +49,7 @@ func (a alteredDisk) List() ([]string, error) {
 			names = append(names, f.name)
 		}
 	}
-	slices.Sort(names)
+	sorting.Values(names)
 	return names, nil
 }
 

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
 	"github.com/zoobreak/zoobreak/sim/internal/stacks/remote"
 )
@@ -45,7 +46,7 @@ func (b Process) Goroutines(m *remote.Memory) (all []Goroutine) {
 			all = append(all, x)
 		}
 	}
-	slices.SortFunc(all, func(g, h Goroutine) int { return g.ID - h.ID })
+	sorting.Func(all, func(g, h Goroutine) int { return g.ID - h.ID })
 	return all
 }
 

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/internal/stacks/remote"
 )
 
@@ -32,7 +33,7 @@ func (x *image) readPointers() {
 			}
 		}
 	}
-	slices.SortFunc(x.pointers, func(p, q pointer) int { return cmp.Compare(p.address, q.address) })
+	sorting.Func(x.pointers, func(p, q pointer) int { return cmp.Compare(p.address, q.address) })
 }
 
 // relocate writes the pointers into the bytes at an address. Pointers are aligned, and so are sections and blocks that have any.

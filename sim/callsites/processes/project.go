@@ -1,7 +1,6 @@
 package processes
 
 import (
-	"maps"
 	"os"
 	"path"
 	"regexp"
@@ -10,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Project is the user's sources in the languages of the JVM, as call sites find them.
@@ -49,7 +49,7 @@ var typeDeclaration = regexp.MustCompile(`\b(?:class|interface|enum|record|objec
 
 // ClassPatterns returns names with wildcards that match at least all classes of the project.
 func (p *Project) ClassPatterns() (all []string) {
-	for _, name := range slices.Sorted(maps.Keys(p.sources.byName)) {
+	for _, name := range sorting.Keys(p.sources.byName) {
 		for _, file := range p.sources.byName[name] {
 			text, _ := os.ReadFile(file) // one that cannot be read declares nothing
 			if m := packageClause.FindSubmatch(text); m != nil {
@@ -62,6 +62,6 @@ func (p *Project) ClassPatterns() (all []string) {
 			}
 		}
 	}
-	slices.Sort(all)
+	sorting.Values(all)
 	return slices.Compact(all)
 }

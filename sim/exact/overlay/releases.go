@@ -3,12 +3,12 @@ package overlay
 import (
 	_ "embed" // for the table of releases
 	"go/version"
-	"maps"
 	"path"
 	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/lib/self"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 //go:embed releases.txt
@@ -57,7 +57,7 @@ func changedPackages() []string {
 	for _, e := range edits() {
 		changed[path.Dir(e[0].file)] = true
 	}
-	return slices.Sorted(maps.Keys(changed))
+	return sorting.Keys(changed)
 }
 
 // verify compiles the changed packages of a release that is not among the tested ones. The added files use

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -210,7 +211,7 @@ func (f form) name(shapeOf func(wire.Path) string) string {
 	for _, op := range f.ops {
 		ops = append(ops, op.name(shapeOf))
 	}
-	slices.Sort(ops)
+	sorting.Values(ops)
 	ops = slices.Compact(ops)
 	return f.code.String() + "(" + strings.Join(ops[:min(len(ops), mostNamedOps)], ",") + ")"
 }

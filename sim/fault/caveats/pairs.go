@@ -2,12 +2,12 @@ package caveats
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -56,7 +56,7 @@ func (p Pairs) countLike(target string) (n int) {
 // because a recipe works on such nodes, and only sets up the rest.
 func (p Pairs) Classes() (writing, reading []string) {
 	constant := func(name string) bool { return !strings.Contains(name, "*") }
-	all := slices.Sorted(maps.Keys(p))
+	all := sorting.Keys(p)
 	varying := slices.DeleteFunc(slices.Clone(all), constant)
 	for _, target := range append(varying, slices.DeleteFunc(all, func(name string) bool { return !constant(name) })...) {
 		operation, _, _ := strings.Cut(operationsOf(target)[0], ":")
@@ -157,8 +157,8 @@ func Sum(sum, more Pairs) Pairs {
 	if sum == nil && len(more) > 0 {
 		sum = Pairs{}
 	}
-	for _, target := range slices.Sorted(maps.Keys(more)) {
-		for _, caveat := range slices.Sorted(maps.Keys(more[target])) {
+	for _, target := range sorting.Keys(more) {
+		for _, caveat := range sorting.Keys(more[target]) {
 			sum.add(target, more[target][caveat], caveat)
 		}
 	}
@@ -167,11 +167,11 @@ func Sum(sum, more Pairs) Pairs {
 
 // Count returns how many pairs have fired, and a line for each target of the others.
 func Count(p Pairs) (fired, all int, others []string) {
-	for _, target := range slices.Sorted(maps.Keys(p)) {
+	for _, target := range sorting.Keys(p) {
 		if isStopTarget(target) || p.isRenamed(target) {
 			continue
 		}
-		missed := slices.DeleteFunc(slices.Sorted(maps.Keys(p[target])), func(c string) bool { return p[target][c] > 0 })
+		missed := slices.DeleteFunc(sorting.Keys(p[target]), func(c string) bool { return p[target][c] > 0 })
 		all += len(p[target])
 		fired += len(p[target]) - len(missed)
 		if len(missed) > 0 {

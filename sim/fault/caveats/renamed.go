@@ -1,10 +1,11 @@
 package caveats
 
 import (
-	"maps"
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // isRenamed reports whether no fault fired at a class, but some did at one that is a special case of it. Each run learns by itself
@@ -22,7 +23,7 @@ func (p Pairs) isRenamed(class string) bool {
 }
 
 func (p Pairs) fired(target string) bool {
-	return slices.ContainsFunc(slices.Sorted(maps.Keys(p[target])), func(caveat string) bool { return p[target][caveat] > 0 })
+	return slices.ContainsFunc(sorting.Keys(p[target]), func(caveat string) bool { return p[target][caveat] > 0 })
 }
 
 // generalizes reports whether the operations of two classes are the same, except that more of the first's paths may vary.

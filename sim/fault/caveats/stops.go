@@ -2,10 +2,10 @@ package caveats
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 )
@@ -41,9 +41,9 @@ func (p Pairs) addStops(ledger fault.Ledger) {
 
 // stopLines says which steps have met which faults.
 func stopLines(p Pairs) (lines []string) {
-	for _, target := range slices.Sorted(maps.Keys(p)) {
+	for _, target := range sorting.Keys(p) {
 		if place, found := strings.CutPrefix(target, stopTarget); found {
-			lines = append(lines, fmt.Sprintf("  %s: %s", place, strings.Join(slices.Sorted(maps.Keys(p[target])), ", ")))
+			lines = append(lines, fmt.Sprintf("  %s: %s", place, strings.Join(sorting.Keys(p[target]), ", ")))
 		}
 	}
 	if lines == nil {

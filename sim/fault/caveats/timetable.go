@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Timetable says when a run sent the requests of each class. A run with one more fault is the same until that begins, so a
@@ -68,6 +69,6 @@ func (t Timetable) Writes() (times []clock.Span) {
 			times = append(times, row.Times...)
 		}
 	}
-	slices.Sort(times)
+	sorting.Values(times)
 	return times
 }

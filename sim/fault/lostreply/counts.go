@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -31,7 +31,7 @@ func Lines(seen recorded.WriteSites, verbose bool) []string {
 	}
 	tried := 0
 	var list []string
-	for _, site := range slices.Sorted(maps.Keys(seen.Sites)) {
+	for _, site := range sorting.Keys(seen.Sites) {
 		tried += min(1, seen.Sites[site])
 		if verbose {
 			list = append(list, fmt.Sprintf("  %d lost: %s", seen.Sites[site], site))

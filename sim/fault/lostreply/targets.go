@@ -2,7 +2,8 @@ package lostreply
 
 import (
 	"cmp"
-	"slices"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Target names a write as a plan does. It has no line, so it outlasts an edit.
@@ -44,7 +45,7 @@ func (t *targets) add(target Target, site, stack string) {
 
 // inOrder begins with one write of each call site. The same sites follow as other lines of the test reach them, and then the repeats.
 func (t *targets) inOrder() (all []Target) {
-	slices.SortStableFunc(t.all, func(a, b rankedTarget) int { return cmp.Or(a.repeat-b.repeat, a.route-b.route) })
+	sorting.Stable(t.all, func(a, b rankedTarget) int { return cmp.Or(a.repeat-b.repeat, a.route-b.route) })
 	for _, r := range t.all {
 		all = append(all, r.Target)
 	}

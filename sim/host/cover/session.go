@@ -8,8 +8,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Handler is one catch or except block.
@@ -73,7 +74,7 @@ func (s *Session) Results(ctx context.Context, dir, name string) (all []Result) 
 		all = append(all, r)
 	}
 	for _, r := range all {
-		slices.SortStableFunc(r.Handlers, func(a, b Handler) int { return cmp.Or(cmp.Compare(a.File, b.File), a.Line-b.Line) })
+		sorting.Stable(r.Handlers, func(a, b Handler) int { return cmp.Or(cmp.Compare(a.File, b.File), a.Line-b.Line) })
 	}
 	return all
 }

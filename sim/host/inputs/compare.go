@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Difference is how the inputs of a replay differ from those of the saved run.
@@ -55,7 +56,7 @@ func byImportance(read []recorded.Input) (all []summedFile) {
 		sum, size := sumInput(in)
 		all = append(all, summedFile{in, sum, size})
 	}
-	slices.SortStableFunc(all, func(a, b summedFile) int { return cmp.Or(a.rank()-b.rank(), cmp.Compare(b.size, a.size)) })
+	sorting.Stable(all, func(a, b summedFile) int { return cmp.Or(a.rank()-b.rank(), cmp.Compare(b.size, a.size)) })
 	return all
 }
 

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -12,6 +11,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Local has the sums of files and directories by their paths. It is for a hunt that continues in the same place.
@@ -46,7 +46,7 @@ func (l Local) Add(paths []string, began time.Time) {
 
 // Check returns an error that names a path whose sum has changed, by preference a file.
 func (l Local) Check() (err error) {
-	for _, path := range slices.Sorted(maps.Keys(l)) {
+	for _, path := range sorting.Keys(l) {
 		if sumOf(path) == l[path] {
 			continue
 		}

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Portable has the sums of a project's files, sorted. It is for shards, which run in other directories and on other machines.
@@ -91,7 +93,7 @@ func cleanCommit(dir string) string {
 // With returns the union with other files.
 func (p Portable) With(files ...File) Portable {
 	all := slices.Concat(p, files)
-	slices.SortFunc(all, func(a, b File) int {
+	sorting.Func(all, func(a, b File) int {
 		return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Sum, b.Sum), cmp.Compare(a.Commit, b.Commit))
 	})
 	return slices.Compact(all)

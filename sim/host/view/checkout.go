@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // A new run shows the times and modes that files have here. A saved plan has those that its run showed, and a replay shows
@@ -166,7 +167,7 @@ func (v *View) SeenFiles() (files []string) {
 		}
 	}
 	files = slices.AppendSeq(files, maps.Keys(v.missing))
-	slices.Sort(files)
+	sorting.Values(files)
 	return files
 }
 
@@ -191,7 +192,7 @@ func (v *View) Checkout() *recorded.Checkout {
 	}
 	var inside, outside []recorded.CheckoutFile
 	entered := v.enteredDirs()
-	for _, name := range slices.Sorted(maps.Keys(v.seen)) {
+	for _, name := range sorting.Keys(v.seen) {
 		seen := v.seen[name]
 		f := recorded.CheckoutFile{Name: name, Mode: seen.mode.Perm(), Modified: seen.modified, Sum: v.summarize(seen.file).sum}
 		if Within(name, v.outermost) {

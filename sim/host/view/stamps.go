@@ -2,13 +2,14 @@ package view
 
 import (
 	"bytes"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // A cache may note in its content when it was made. That time is not shifted, so no source seems newer. This file finds
@@ -55,7 +56,7 @@ func (v *View) OutdatedCache() string {
 			newest = max(newest, f.modified)
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(v.seen)) {
+	for _, name := range sorting.Keys(v.seen) {
 		f := v.seen[name]
 		if f.isOpened && f.modified < newest && v.mayHaveStamp(name, f) {
 			return f.file

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // The fixed paths.
@@ -102,7 +103,7 @@ func New(c Config) *View {
 	for i, dir := range c.Others {
 		v.mount(fmt.Sprint(otherDir, i+1), dir)
 	}
-	slices.SortStableFunc(v.moved, func(a, b mapping) int { return len(b.real) - len(a.real) })
+	sorting.Stable(v.moved, func(a, b mapping) int { return len(b.real) - len(a.real) })
 	if !c.Uniform {
 		v.isReadOnlyCopy = sync.OnceValue(func() bool { return isMostlyReadOnly(project) })
 		v.shiftDays, v.seen = shiftFor(c.Date), map[string]*seenFile{}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/travel"
 )
@@ -174,7 +175,7 @@ func (s state) resources() (lines []string) {
 			lines = append(lines, fmt.Sprintf("%s = %s, written by %s", name, has["value"], has["written by"]))
 		}
 	}
-	slices.Sort(lines)
+	sorting.Values(lines)
 	return lines
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -116,7 +117,7 @@ func (s *Stage) calm(p *scenarios.Plan, rule string, with Program) error {
 		for _, f := range all {
 			s.ByItself = append(s.ByItself, f.Signature)
 		}
-		slices.Sort(s.ByItself)
+		sorting.Values(s.ByItself)
 		s.ByItself = slices.Compact(s.ByItself)
 		return nil
 	}

@@ -3,15 +3,14 @@ package usertest
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // The module that is made for a plan of a built-in scenario: one test, and beside it what zoobreak is built of.
@@ -115,7 +114,7 @@ func forTest(r *hunt.Repro) *hunt.Repro {
 
 func modFile(name, version string, needs map[string]string, first string) string {
 	s := "module " + name + "\n\ngo " + version + "\n\nrequire (\n" + first
-	for _, path := range slices.Sorted(maps.Keys(needs)) {
+	for _, path := range sorting.Keys(needs) {
 		s += "\t" + path + " " + needs[path]
 		if first != "" {
 			s += " // indirect"
@@ -176,7 +175,7 @@ func readmeOf(r *hunt.Repro) string {
 }
 
 func writeAll(dir string, files map[string]string) error {
-	for _, name := range slices.Sorted(maps.Keys(files)) {
+	for _, name := range sorting.Keys(files) {
 		file := filepath.Join(dir, name)
 		if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
 			return err

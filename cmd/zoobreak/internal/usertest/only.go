@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // only takes all tests but one out of a file, and the imports that nobody else needs. Names says how the packages at import paths
@@ -41,7 +43,7 @@ func only(source []byte, keep string, names map[string]string) ([]byte, error) {
 			cuts = append(cuts, spanOf(set, i.Doc, i))
 		}
 	}
-	slices.SortFunc(cuts, func(a, b span) int { return cmp.Compare(b.from, a.from) })
+	sorting.Func(cuts, func(a, b span) int { return cmp.Compare(b.from, a.from) })
 	for _, c := range cuts {
 		source = slices.Delete(source, c.from, c.to)
 	}

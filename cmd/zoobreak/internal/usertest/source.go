@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // Source is a digest of what the test is built of, and of its testdata. Unlike one of its binary it is the same in any
@@ -22,7 +24,7 @@ func (t *Test) Source() (string, error) {
 		return "", err
 	}
 	h := sha256.New()
-	slices.SortFunc(b.packages, func(p, q goPackage) int { return strings.Compare(p.ImportPath, q.ImportPath) })
+	sorting.Func(b.packages, func(p, q goPackage) int { return strings.Compare(p.ImportPath, q.ImportPath) })
 	for _, p := range b.packages {
 		if p.Module == nil { // of Go itself
 			continue
@@ -39,7 +41,7 @@ func (t *Test) Source() (string, error) {
 }
 
 func hashFiles(h io.Writer, p goPackage, names []string) error {
-	for _, name := range slices.Sorted(slices.Values(names)) {
+	for _, name := range sorting.Sorted(slices.Values(names)) {
 		text, err := os.ReadFile(filepath.Join(p.Dir, name))
 		if err != nil {
 			return err

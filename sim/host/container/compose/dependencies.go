@@ -4,13 +4,14 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/cli"
 	"github.com/compose-spec/compose-go/v2/loader"
 	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // loadProject is options.LoadProject, except that compose-go checks the services without their dependencies. Its search for
@@ -60,7 +61,7 @@ func checkDependencies(file *types.Project) error {
 		if i := slices.Index(path, name); i >= 0 {
 			return fmt.Errorf("dependency cycle detected: %s -> %s", strings.Join(path[i:], " -> "), name)
 		}
-		for _, needed := range slices.Sorted(maps.Keys(file.Services[name].DependsOn)) {
+		for _, needed := range sorting.Keys(file.Services[name].DependsOn) {
 			if err := checkDependency(file, name, needed); err != nil {
 				return err
 			}

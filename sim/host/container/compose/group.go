@@ -3,11 +3,11 @@ package compose
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
@@ -76,7 +76,7 @@ func group(services []*Service, o Options) ([]*Group, error) {
 // chosenGroups returns the user's groups, and one for each other service.
 func chosenGroups(services []*Service, chosen map[string][]string) (all grouping, err error) {
 	groupOf := map[string]string{}
-	for _, name := range slices.Sorted(maps.Keys(chosen)) {
+	for _, name := range sorting.Keys(chosen) {
 		for _, service := range chosen[name] {
 			if groupOf[service] != "" {
 				return nil, fmt.Errorf("groups lists %s twice", service)

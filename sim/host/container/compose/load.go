@@ -3,7 +3,6 @@ package compose
 import (
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,6 +15,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"github.com/zoobreak/zoobreak/internal/lib/memlimit"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
@@ -62,7 +62,7 @@ func Load(o Options) (*Project, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Project{Groups: groups, Ignored: slices.Sorted(maps.Keys(c.ignored)), Warnings: c.warnings}, nil
+	return &Project{Groups: groups, Ignored: sorting.Keys(c.ignored), Warnings: c.warnings}, nil
 }
 
 func parse(o Options, taken variables) (*types.Project, error) {
@@ -118,7 +118,7 @@ func captureLog(f func()) []string {
 	defer log.ReplaceHooks(log.ReplaceHooks(logrus.LevelHooks{logrus.WarnLevel: {logged}}))
 	log.SetOutput(io.Discard)
 	f()
-	return slices.Sorted(maps.Keys(logged))
+	return sorting.Keys(logged)
 }
 
 // messages implements logrus.Hook.
@@ -149,7 +149,7 @@ func (o Options) checkNames(file *types.Project) error {
 	for name, services := range o.Groups {
 		lists["groups."+name] = services
 	}
-	for _, key := range slices.Sorted(maps.Keys(lists)) {
+	for _, key := range sorting.Keys(lists) {
 		for _, name := range lists[key] {
 			_, exists := file.Services[name]
 			_, isDisabled := file.DisabledServices[name] // by its profile

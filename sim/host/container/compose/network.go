@@ -3,11 +3,12 @@ package compose
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/compose-spec/compose-go/v2/types"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // All services share one simulated network, with one set of names, and zoobreak chooses the addresses.
@@ -18,7 +19,7 @@ func (c *converter) aliases(s types.ServiceConfig) []string {
 	if s.DomainName != "" {
 		names = append(names, cmp.Or(s.Hostname, s.Name)+"."+s.DomainName)
 	}
-	for _, network := range slices.Sorted(maps.Keys(s.Networks)) {
+	for _, network := range sorting.Keys(s.Networks) {
 		own := slices.Concat([]string{s.Name, s.Hostname, s.ContainerName}, attachment(s, network).Aliases)
 		for _, name := range own {
 			if name != "" {
@@ -44,7 +45,7 @@ func namesGivenBy(user, s types.ServiceConfig) (names []string) {
 			names = append(names, alias)
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(user.ExtraHosts)) {
+	for _, name := range sorting.Keys(user.ExtraHosts) {
 		if slices.ContainsFunc(fixedAddresses(s), func(f fixedAddress) bool { return slices.Contains(user.ExtraHosts[name], f.address) }) {
 			names = append(names, name)
 		}
@@ -55,7 +56,7 @@ func namesGivenBy(user, s types.ServiceConfig) (names []string) {
 type fixedAddress struct{ key, address string }
 
 func fixedAddresses(s types.ServiceConfig) (all []fixedAddress) {
-	for _, network := range slices.Sorted(maps.Keys(s.Networks)) {
+	for _, network := range sorting.Keys(s.Networks) {
 		key, a := "networks."+network, attachment(s, network)
 		all = append(all, fixedAddress{key + ".ipv4_address", a.Ipv4Address}, fixedAddress{key + ".ipv6_address", a.Ipv6Address})
 	}
@@ -85,7 +86,7 @@ func (c *converter) checkAddresses(s types.ServiceConfig) error {
 }
 
 func (c *converter) checkExtraHosts(s types.ServiceConfig) error {
-	for _, name := range slices.Sorted(maps.Keys(s.ExtraHosts)) {
+	for _, name := range sorting.Keys(s.ExtraHosts) {
 		isNamed := func(other types.ServiceConfig) bool { return slices.Contains(namesGivenBy(s, other), name) }
 		if slices.Equal(s.ExtraHosts[name], []string{"host-gateway"}) {
 			c.ignored["extra_hosts (host-gateway)"] = true
@@ -114,7 +115,7 @@ func (c *converter) checkLinks(s types.ServiceConfig) error {
 
 // checkAliases allows several services to have one alias only within a network, where Docker too resolves it to all.
 func (c *converter) checkAliases(s types.ServiceConfig) error {
-	for _, network := range slices.Sorted(maps.Keys(s.Networks)) {
+	for _, network := range sorting.Keys(s.Networks) {
 		for _, alias := range attachment(s, network).Aliases {
 			for _, other := range c.running {
 				if _, isNeighbor := other.Networks[network]; !isNeighbor && slices.Contains(c.aliases(other), alias) {

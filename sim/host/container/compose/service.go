@@ -14,6 +14,7 @@ import (
 
 	"github.com/compose-spec/compose-go/v2/types"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
@@ -135,7 +136,7 @@ func (c *converter) service(s types.ServiceConfig) (converted *Service, key stri
 		Name:          s.Name,
 		kind:          c.kindOf(s.Name),
 		references:    c.references[s.Name],
-		dependsOn:     slices.Sorted(maps.Keys(s.DependsOn)),
+		dependsOn:     sorting.Keys(s.DependsOn),
 		healthAwaited: c.isAwaited(s.Name, types.ServiceConditionHealthy),
 	}
 	converted.shared, err = c.mountVolumes(spec, s)
@@ -176,7 +177,7 @@ func (c *converter) image(s types.ServiceConfig) (m *container.Image, key string
 }
 
 func setProcess(spec *container.Spec, s types.ServiceConfig) (key string, err error) {
-	for _, name := range slices.Sorted(maps.Keys(s.Environment)) {
+	for _, name := range sorting.Keys(s.Environment) {
 		spec.Env = slices.DeleteFunc(spec.Env, func(entry string) bool { return strings.HasPrefix(entry, name+"=") })
 		if value := s.Environment[name]; value != nil { // otherwise the variable is unset, even if the image has it
 			spec.Env = append(spec.Env, name+"="+*value)

@@ -6,17 +6,16 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"runtime"
-	"slices"
 	"strconv"
 	"strings"
 
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 
 	"github.com/zoobreak/zoobreak/internal/lib/filelock"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
@@ -106,13 +105,13 @@ func (s Store) install(m *container.Image, image v1.Image, sums []v1.Hash, activ
 
 func describe(c v1.Config) *container.Image {
 	m := &container.Image{
-		Entrypoint: c.Entrypoint, Cmd: c.Cmd, Env: c.Env, User: c.User, WorkDir: c.WorkingDir, StopSignal: c.StopSignal, Volumes: slices.Sorted(maps.Keys(c.Volumes)),
+		Entrypoint: c.Entrypoint, Cmd: c.Cmd, Env: c.Env, User: c.User, WorkDir: c.WorkingDir, StopSignal: c.StopSignal, Volumes: sorting.Keys(c.Volumes),
 	}
 	m.Shell = c.Shell
 	if len(m.Shell) == 0 {
 		m.Shell = container.DefaultShell
 	}
-	for _, port := range slices.Sorted(maps.Keys(c.ExposedPorts)) {
+	for _, port := range sorting.Keys(c.ExposedPorts) {
 		if n, err := strconv.ParseUint(strings.TrimSuffix(port, "/tcp"), 10, 16); err == nil {
 			m.Ports = append(m.Ports, uint16(n))
 		}

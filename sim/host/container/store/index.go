@@ -9,6 +9,8 @@ import (
 
 	"github.com/google/go-containerregistry/pkg/name"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // maxNesting bounds the indexes within an index.
@@ -33,7 +35,7 @@ func choose(index v1.ImageIndex, tag string, nesting int) (v1.Image, error) {
 			platforms = append(platforms, d.Platform.String())
 		}
 	}
-	slices.SortStableFunc(fitting, func(a, b v1.Descriptor) int { return cmp.Compare(levelOf(a.Platform), levelOf(b.Platform)) })
+	sorting.Stable(fitting, func(a, b v1.Descriptor) int { return cmp.Compare(levelOf(a.Platform), levelOf(b.Platform)) })
 	isOther := func(d v1.Descriptor) bool { return d.Digest != fitting[0].Digest && tagOf(d) != tagOf(fitting[0]) }
 	switch {
 	case len(fitting) == 0 && len(platforms) > 0:

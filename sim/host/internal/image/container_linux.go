@@ -2,10 +2,10 @@ package image
 
 import (
 	"cmp"
-	"maps"
 	"path"
 	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
@@ -19,7 +19,7 @@ func OfContainer(c *container.Spec) *Image {
 	for _, b := range c.Binds {
 		m.addName(b.Target)
 	}
-	for _, name := range slices.Sorted(maps.Keys(c.Modes)) {
+	for _, name := range sorting.Keys(c.Modes) {
 		m.modes[path.Join(m.resolve(path.Dir(name)), path.Base(name))] = c.Modes[name]
 	}
 	m.AddFile("/.dockerenv", "")

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
 	"github.com/zoobreak/zoobreak/sim/host/view"
@@ -234,7 +235,7 @@ func (m *Image) readDir(name string) []os.DirEntry {
 		entries = m.uniformEntries(name, dir, entries)
 	}
 	if m.container != nil || m.uniform {
-		slices.SortFunc(entries, func(a, b os.DirEntry) int { return strings.Compare(a.Name(), b.Name()) })
+		sorting.Func(entries, func(a, b os.DirEntry) int { return strings.Compare(a.Name(), b.Name()) })
 	}
 	if isUnpacked || m.isInstalled(dir) {
 		return entries

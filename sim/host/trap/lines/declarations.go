@@ -4,8 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -14,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/wordline"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
@@ -84,7 +83,7 @@ var declarations = map[string]declaration{
 }
 
 func unknown(word string) error {
-	return fmt.Errorf("%q is no declaration; there are: %s", word, strings.Join(slices.Sorted(maps.Keys(declarations)), ", "))
+	return fmt.Errorf("%q is no declaration; there are: %s", word, strings.Join(sorting.Keys(declarations), ", "))
 }
 
 // arguments is the rest of a declaration. The first thing that is wrong with it stays in err.

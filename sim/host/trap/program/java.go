@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/view"
 )
 
@@ -271,7 +272,7 @@ func prune(dir, pattern string, kept int) {
 		}
 		return time.Time{}
 	}
-	slices.SortFunc(files, func(a, b string) int { return used(b).Compare(used(a)) })
+	sorting.Func(files, func(a, b string) int { return used(b).Compare(used(a)) })
 	for i, file := range files {
 		mayBeInUse := time.Since(used(file)) < 2*markPeriod
 		if i < kept || mayBeInUse && i < busyCacheFactor*kept {

@@ -3,7 +3,6 @@ package program
 import (
 	"encoding/json"
 	"errors"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -12,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/internal/lib/filelock"
 	"github.com/zoobreak/zoobreak/internal/lib/ownfiles"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/view"
 )
 
@@ -127,7 +127,7 @@ func (a *Archives) scripts() map[string]uint32 {
 		}
 	}
 	sums := map[string]uint32{}
-	for _, file := range slices.Sorted(maps.Keys(files)) {
+	for _, file := range sorting.Keys(files) {
 		if files[file] {
 			sums[file] = v.Sum(file)
 		}

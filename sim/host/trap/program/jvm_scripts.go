@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 var (
@@ -43,7 +45,7 @@ func (s scriptSearch) textNamesJava(text, dir string, depth int) bool {
 	if depth == maxDepth {
 		return false
 	}
-	for _, name := range slices.Compact(slices.Sorted(slices.Values(fileName.FindAllString(text, -1)))) {
+	for _, name := range slices.Compact(sorting.Sorted(slices.Values(fileName.FindAllString(text, -1)))) {
 		// A script names its sibling after a variable, as in $base_dir/run-class.sh.
 		candidates := []string{filepath.Join(dir, filepath.Base(name)), filepath.Join(s.workDir, name)}
 		switch {

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 	"github.com/zoobreak/zoobreak/sim/host/trap/lines"
 	"github.com/zoobreak/zoobreak/sim/host/view"
@@ -107,7 +108,7 @@ func (t Template) For(variables map[string]string) (*Program, error) {
 		return nil, errors.New("the command is empty")
 	}
 	var pairs []string
-	for _, name := range slices.Sorted(maps.Keys(variables)) {
+	for _, name := range sorting.Keys(variables) {
 		pairs = append(pairs, "${"+name+"}", variables[name])
 	}
 	if t.Verbatim {
@@ -124,7 +125,7 @@ func (t Template) For(variables map[string]string) (*Program, error) {
 	}
 	searchPath, home := env["PATH"], env["HOME"]
 	t.fixVariables(env)
-	for _, name := range slices.Sorted(maps.Keys(env)) {
+	for _, name := range sorting.Keys(env) {
 		p.Env = append(p.Env, name+"="+env[name])
 	}
 	if p.Args[0] == None {
@@ -188,7 +189,7 @@ func (t Template) environment(variables map[string]string, expand func(string) s
 }
 
 func (t Template) files(expand func(string) string) (all []File, err error) {
-	for _, name := range slices.Sorted(maps.Keys(t.Files)) {
+	for _, name := range sorting.Keys(t.Files) {
 		clean := strings.TrimPrefix(path.Clean(expand(name)), DiskDir+"/")
 		switch {
 		case !path.IsAbs(clean) && (!filepath.IsLocal(clean) || clean == "."):

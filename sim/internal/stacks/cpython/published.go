@@ -6,6 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/internal/stacks/remote"
 )
 
@@ -68,7 +69,7 @@ func parseTable(words []uint64) (_ layout, _ candidates, known bool) {
 func findGroup(words []uint64, from, n int, fits func(size uint64, offsets []uint64) bool) int {
 	for i := from; i+n <= len(words); i++ {
 		size, offsets := words[i], words[i+1:i+n]
-		areDistinct := len(slices.Compact(slices.Sorted(slices.Values(offsets)))) == len(offsets)
+		areDistinct := len(slices.Compact(sorting.Sorted(slices.Values(offsets)))) == len(offsets)
 		if areDistinct && slices.Max(offsets) < size && fits(size, offsets) {
 			return i
 		}

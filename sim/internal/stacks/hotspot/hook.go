@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"regexp"
-	"slices"
 
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/sim/internal/stacks/remote"
 )
 
@@ -123,7 +123,7 @@ func (v *VM) Silence(r Range) {
 // SilenceAtStart silences ranges of the Archive with few writes. It must come just after Hook, because it also clears the bytes between them.
 func (v *VM) SilenceAtStart(all []Range) {
 	const page = 4096
-	slices.SortFunc(all, func(a, b Range) int { return cmp.Compare(a.Start, b.Start) })
+	sorting.Func(all, func(a, b Range) int { return cmp.Compare(a.Start, b.Start) })
 	var flags []byte
 	for len(all) > 0 {
 		start := all[0].Start

@@ -5,11 +5,12 @@ import (
 	"embed"
 	"fmt"
 	"io"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
 // recorded has what tests of ZooKeeper's clients load of the JDK and of the bulky libraries. Each file says how it was made.
@@ -134,7 +135,7 @@ func recordedClasses(file string) (all []string) {
 }
 
 func (l *list) addWhole(isWhole func(folder string) bool) {
-	for _, name := range slices.Sorted(maps.Keys(l.files)) {
+	for _, name := range sorting.Keys(l.files) {
 		if isWhole(path.Dir(name)) {
 			l.addWithUses(name)
 		}
