@@ -13,7 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
-var soak = flag.Int("soak.repeats", 3, "how many processes run each plan of the exactness test; make soak takes 500")
+var soak = flag.Int("soak.repeats", 3, "how many processes run each plan of the exactness test; make long takes 500")
 
 // digestOnly is set for a process that prints the digest of the plan on its standard
 // input, and ends.

@@ -21,7 +21,7 @@ func mustRun(t *testing.T, s *scenarios.Scenario, p *scenarios.Plan, o scenarios
 	return out
 }
 
-// howMany is the number of seeds to run: all in make test-long, otherwise a tenth.
+// howMany is the number of seeds to run: all in make long, otherwise a tenth.
 func howMany(seeds uint64) uint64 { return slowtest.Size(seeds/10, seeds) }
 
 // The service keeps what it promises under every fault that it promises to survive; and

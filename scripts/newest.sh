@@ -106,7 +106,7 @@ framework() {
 # readme_tests TEST... runs tests of the README's examples. One that is skipped has not passed.
 readme_tests() {
   local IFS='|' test
-  E2E_TESTS=1 MAVEN_TESTS=1 go test -C "$root" -count=1 -timeout=60m -v -run "^($*)\$" ./internal/repo/readme -soak.exact >log 2>&1 || true
+  LONG_TESTS=1 go test -C "$root" -count=1 -timeout=60m -v -run "^($*)\$" ./internal/repo/readme >log 2>&1 || true
   for test; do expect log "^--- PASS: $test "; done
 }
 

@@ -5,7 +5,7 @@ set -eu
 
 dir=$(mktemp -d)
 trap 'kill $(jobs -p); wait; rm -rf "$dir"' EXIT
-export SLURM_CONF=$dir/slurm.conf
+export SLURM_CONF=$dir/slurm.conf ZOOBREAK_SLURM=1 # a test submits jobs to no other cluster
 cat >"$SLURM_CONF" <<CONF
 ClusterName=zoobreak
 SlurmctldHost=localhost(127.0.0.1)

@@ -6,6 +6,8 @@ import (
 
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 func init() {
@@ -28,6 +30,7 @@ func init() {
 }
 
 func TestARunThatAnAcceptedPanicEndsIsNoPass(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	for name, passes := range map[string]bool{"AcceptedPanicInAllRuns": false, "AcceptedPanicInSomeRuns": true} {
 		passed, output := victim(t, t.TempDir(), "^"+name+"$", "-test.v")
 		require.Equal(t, passes, passed, output)

@@ -32,6 +32,7 @@ func init() { victims = append(victims, testing.InternalTest{Name: "OnApache", F
 func TestAHuntOnApachesServers(t *testing.T) {
 	slowtest.EndToEnd(t)
 	realproc.Need(t)
+	slowtest.ShortSeeds(t)
 	if _, err := apachezk.ClassPath(); err != nil {
 		t.Skip("needs Apache ZooKeeper")
 	}

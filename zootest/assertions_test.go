@@ -53,7 +53,7 @@ func init() {
 
 // What a program asserts, in a worker, is a finding like others.
 func TestAFailedAssertionIsAFinding(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	slowtest.Mark(t)
 	for name, says := range map[string]string{
 		"Asserting": `41 is not 42\n`,
@@ -72,6 +72,7 @@ func TestAFailedAssertionIsAFinding(t *testing.T) {
 
 func TestThePlanOfAMendedAssertionStays(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	dir := t.TempDir()
 	plans := func() []string { return files(t, filepath.Join(dir, kept, "*.json")) }
 	_, output := victim(t, dir, "^Twofold$", "-zoobreak.seeds=1..8")
@@ -94,7 +95,7 @@ func TestThePlanOfAMendedAssertionStays(t *testing.T) {
 
 func TestAnAssertionBeforeAPanicIsTold(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	slowtest.Mark(t)
 	_, output := victim(t, t.TempDir(), "^Panicking$", "-zoobreak.seeds=1..1")
 	require.Regexp(t, `test-failed \[bug\]: assertions_test\.go:\d+: no connection`, output)
@@ -102,7 +103,7 @@ func TestAnAssertionBeforeAPanicIsTold(t *testing.T) {
 
 // A test that has failed stays so, which is not the fault of the runs that come later.
 func TestAFailureIsOfOneRun(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Once$", "-zoobreak.seeds=1..8", inOneProcess)
 	require.True(t, passed, output)
 	require.Contains(t, output, "Accepted: test-failed, violated in 1 run", "the one that fails is an observing run")
@@ -112,6 +113,7 @@ func TestAFailureIsOfOneRun(t *testing.T) {
 }
 
 func TestAnEarlierFailureAboveIsNoFinding(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	_, output := victim(t, t.TempDir(), "^Tainted$")
 	require.Contains(t, output, "--- PASS: Tainted/inner")
 }

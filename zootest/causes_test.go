@@ -103,7 +103,7 @@ func huntCause(t *testing.T, dir, name string) (passed bool, output string) {
 
 func TestTheNameOfADefectAcceptsNothingElse(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	const blame = "This is " + abandonedNode
 	for _, c := range []struct {
 		name           string
@@ -118,7 +118,7 @@ func TestTheNameOfADefectAcceptsNothingElse(t *testing.T) {
 
 func TestTwoMistakesWithOneSignatureAreVariants(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	passed, output := huntCause(t, dir, "Two")
 	require.False(t, passed)

@@ -54,7 +54,7 @@ func init() {
 }
 
 func TestOverlappingCallsOfCloseAreNoFinding(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Overlapping$", "-test.v=false", "-zoobreak.seeds=1..6")
 	require.True(t, passed, output)
 	if trap.Available() == nil {
@@ -69,7 +69,7 @@ func TestOverlappingCallsOfCloseAreNoFinding(t *testing.T) {
 
 func TestTheTimelineOfAnAssertionShowsWhatLedToIt(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Surprised$", "-zoobreak.seeds=1..5")
 	require.False(t, passed, output)
 	require.Regexp(t, `(?s)client A is connected in session.*client A logs: authenticated.*client A sends getData /config with a watch.*sets /config to.*`+

@@ -62,6 +62,7 @@ func redis(t *testing.T, fsync string) zootest.Cluster {
 
 func TestACommandBesideGoClients(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -46,7 +46,7 @@ func TestAHuntWithoutFaultsOnOneWorker(t *testing.T) {
 
 func TestKeepingGoingSavesEachFindingOnce(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	var saved [2][]string
 	for i := range saved {
@@ -61,7 +61,7 @@ func TestKeepingGoingSavesEachFindingOnce(t *testing.T) {
 
 func TestANewFindingKeepsTheSavedPlanOfItsSignature(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	victim(t, dir, "^Broken$", "-zoobreak.shrink=0")
 	file := files(t, filepath.Join(dir, kept, "*.json"))[0]
@@ -78,7 +78,7 @@ func TestANewFindingKeepsTheSavedPlanOfItsSignature(t *testing.T) {
 }
 
 func TestAPassIsShort(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Fine$")
 	require.True(t, passed, output)
 	require.Regexp(t, `(?s)Saw \d+ acquisitions.*Checked: lost updates.*Not tested: restarts`, output)

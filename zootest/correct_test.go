@@ -20,6 +20,7 @@ import (
 func TestCorrectProgramsPass(t *testing.T) {
 	slowtest.Mark(t)
 	slowtest.Controls(t, slowtest.Sample(2, 6))
+	slowtest.ShortSeeds(t)
 	lostLock := Accept("ME-belief: overlap after session loss", "no lock prevents that, and the counter checks tokens")
 	for name, c := range map[string]struct {
 		program func(*Process, *zk.Conn)

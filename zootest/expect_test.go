@@ -12,6 +12,7 @@ import (
 // What is expected is told, and fails nothing; that it is no longer there does. The plan that showed it is enough the next time.
 func TestWhatIsExpected(t *testing.T) {
 	slowtest.Mark(t)
+	slowtest.ShortSeeds(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Expected$")
 	require.True(t, passed, output)
@@ -32,6 +33,7 @@ func TestWhatIsExpected(t *testing.T) {
 
 // A test may hunt fewer seeds than is usual, but a flag counts more.
 func TestFewSeeds(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	_, output := victim(t, t.TempDir(), "^Few$", "-zoobreak.seeds=")
 	require.Regexp(t, `\b2 seeds passed`, output)
 	_, output = victim(t, t.TempDir(), "^Few$")

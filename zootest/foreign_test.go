@@ -27,6 +27,7 @@ func init() {
 func TestAPlanOfAnotherArchitecture(t *testing.T) {
 	realproc.Need(t)
 	slowtest.Mark(t)
+	slowtest.ShortSeeds(t)
 	dir := t.TempDir()
 	run := func(passes bool, args ...string) string {
 		t.Helper()

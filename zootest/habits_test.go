@@ -7,6 +7,8 @@ import (
 
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // pollInBackground declares nothing. After an error its loop goes on only if it is fixed, and it ends by itself at a time.
@@ -34,6 +36,7 @@ func init() {
 }
 
 func TestAHabitThatStops(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	hunt := func(dir, name string, passes bool, says string, flags ...string) {
 		t.Helper()
 		flags = append(flags, "-zoobreak.seeds=1..6", "-zoobreak.verbose", "-zoobreak.accept=go-zookeeper/slow-handshake")

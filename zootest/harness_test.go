@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -28,6 +29,8 @@ func goTest(test func(*testing.T)) {
 	}
 	flag.Set("zoobreak.seeds", "1..10") // enough to see that it works
 	defer flag.Set("zoobreak.seeds", "")
+	os.Setenv("ZOOBREAK_WITHOUT", slowtest.DefaultModes) // strong seeds would show no more of it
+	defer os.Unsetenv("ZOOBREAK_WITHOUT")
 	flag.Set("zoobreak.no-neighbors", "true") // they serve a later replay, and the saved plan is deleted
 	defer flag.Set("zoobreak.no-neighbors", "false")
 	passed := false

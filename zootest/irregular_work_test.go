@@ -15,6 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -66,6 +67,7 @@ func init() {
 }
 
 func TestWorkThatNeedNotLastIsExcusedByControlRuns(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	for _, name := range []string{"TryLockLoser", "CallsThatEndAnyway"} {
 		passed, output := victim(t, t.TempDir(), "^"+name+"$", "-zoobreak.seeds=1..6", "-zoobreak.verbose")
 		require.True(t, passed, output)
@@ -74,6 +76,7 @@ func TestWorkThatNeedNotLastIsExcusedByControlRuns(t *testing.T) {
 }
 
 func TestOneWorkerThatEndsBesideAnotherIsAFinding(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^OneWorkerOfTwoEnds$", "-zoobreak.seeds=1..6", "-zoobreak.shrink=0")
 	require.False(t, passed, output)
 	require.Contains(t, output, "habit-stopped: list /; in one process")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/internal/lib/self"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -21,6 +22,7 @@ func requireNoVerdict(t *testing.T, pattern, cause string) {
 }
 
 func TestALostTierBIsInTheTestsResult(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Fine$")
 	require.True(t, passed, "plain go test has lost nothing: %s", output)
 
@@ -36,5 +38,6 @@ func TestALostTierBIsInTheTestsResult(t *testing.T) {
 }
 
 func TestLostCoverageIsInTheTestsResult(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	requireNoVerdict(t, "^CoveredByALaterGo$", "cover cannot work on go1.99.0")
 }

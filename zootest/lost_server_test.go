@@ -35,6 +35,7 @@ func lostStore() zootest.Cluster {
 func TestAcceptingALostServerAcceptsItsOutage(t *testing.T) {
 	slowtest.EndToEnd(t)
 	realproc.Need(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
@@ -61,6 +62,7 @@ func TestAClusterWithADiskHasNoVerdictInTierA(t *testing.T) {
 }
 
 func TestAPlanOfTierBIsNotDropped(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if guest.Exact {
 		t.Skip("tier B runs that plan as it was found")
 	}

@@ -8,6 +8,8 @@ import (
 
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // keepsJob creates /jobs, and stays until the end.
@@ -82,7 +84,7 @@ func TestATestThatDidNotLookHasNoVerdict(t *testing.T) {
 }
 
 func TestAFailureOfAControlRunHasAPlan(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^FailsInControl$", "-zoobreak.seeds=1..5", "-zoobreak.shrink=0")
 	require.False(t, passed, output)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // calm is a plan of a test in the small world, without faults.
@@ -62,6 +63,7 @@ func TestAPlanThatPassesHasACard(t *testing.T) {
 
 // The warning is seen without -v.
 func TestDriftedPlansAreCounted(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	r := calm("Fine")
 	r.Signature, r.Fired = "ME-effect: once", []string{"a fault that is no more"}
 	dir := keeping(t, "Fine-1.json", r)
@@ -72,6 +74,7 @@ func TestDriftedPlansAreCounted(t *testing.T) {
 }
 
 func TestFilesAmongThePlansThatNoTestRuns(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	dir := keeping(t, "Fine-1.json.orig", calm("Fine"))
 	other := filepath.Join(dir, kept, "dump.json")
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "a_test.go"), []byte("func Fine(t *testing.T) {}\n"), 0o666))

@@ -17,6 +17,7 @@ import (
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // These tests are about the code before Hunt, which workers and clients execute again.
@@ -151,7 +152,7 @@ func withRestarts(t *testing.T, name string, engineNumber int) (passed bool, out
 }
 
 func TestARestartedClientFindsItsTemporaryFiles(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	_, output := withRestarts(t, "KeepsItsFiles", engine.Latest)
 	require.Regexp(t, `test-failed \[bug\]: processes_setup_test\.go:\d+: all was kept\n`, output)
 	_, output = withRestarts(t, "KeepsItsFiles", 13)
@@ -159,7 +160,7 @@ func TestARestartedClientFindsItsTemporaryFiles(t *testing.T) {
 }
 
 func TestAFailureOfAClientBeforeHuntCounts(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	passed, output := withRestarts(t, "CannotRestart", engine.Latest)
 	require.False(t, passed, output)
 	require.Regexp(t, `test-failed \[bug\]: processes_setup_test\.go:\d+: the PID file is there`, output)

@@ -250,7 +250,7 @@ func TestAnExitHidesNoFailure(t *testing.T) {
 }
 
 func TestAKillResetsAProcessAndItsPlanReplays(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	realproc.Need(t)
 	slowtest.Mark(t)
 	dir := t.TempDir()
@@ -280,6 +280,7 @@ func TestAVariableThatWasNotSharedLeavesNoVerdict(t *testing.T) {
 
 func TestATestWithoutAVerdictInOneProcessRunsAsProcesses(t *testing.T) {
 	slowtest.Mark(t)
+	slowtest.ShortSeeds(t)
 	t.Setenv("ZOOTEST_WHEEL", "1")
 	const continues = asProcessesOnly + `, because package github.com/zoobreak/zoobreak/zootest has a goroutine`
 	require.Regexp(t, continues+`(?s:.*)1 seed passed`, withoutFaults(t, t.TempDir(), "CorrectOnWheel", true))
@@ -329,7 +330,7 @@ func TestABusyLoopOfAProcessIsAFinding(t *testing.T) {
 }
 
 func TestARefusalThatNeedsAFaultEndsTheHuntToo(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	realproc.Need(t)
 	slowtest.Mark(t)
 	passed, output := victim(t, t.TempDir(), "^SharesAfterAKill$", "-zoobreak.processes", "-zoobreak.seeds=1..20", "-zoobreak.workers=1")

@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -294,7 +295,7 @@ func TestForcedExpiryNeedsGuests(t *testing.T) {
 }
 
 func TestAFaultThatNeverFiredIsReportedWithoutV(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Unfired$", "-test.v=false")
 	require.True(t, passed, output)
 	require.Contains(t, output, "zootest: warning: Unfired: the fault kill never fired (planned 3 times)")

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 func init() {
@@ -37,7 +39,7 @@ func interrupting(p *Process) {
 }
 
 func TestAFindingIsPrintedAtOnceAndShrinkingCanBeLimited(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	_, output := victim(t, t.TempDir(), "^Broken$", "-zoobreak.shrink=0")
 	require.Regexp(t, `(?s)zoobreak: Broken: seed 1 fails: .*The plan has \d+ fault`, output)
 	_, output = victim(t, t.TempDir(), "^Broken$", "-zoobreak.shrink=-1")
@@ -45,7 +47,7 @@ func TestAFindingIsPrintedAtOnceAndShrinkingCanBeLimited(t *testing.T) {
 }
 
 func TestCtrlCReportsAndSavesTheBestPlanSoFar(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Interrupted$", "-zoobreak.seeds=1..1")
 	require.False(t, passed)
@@ -62,7 +64,7 @@ func TestAHuntPrintsItsProgressAndTheSeedsThatRanBeforeCtrlC(t *testing.T) {
 }
 
 func TestAFindingThatCannotBeSavedIsPrintedInFull(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	for _, folder := range []string{"testdata", "zoobreak-out"} {
 		require.NoError(t, os.Symlink("missing/folder", filepath.Join(dir, folder))) // not even root can write there

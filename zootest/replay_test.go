@@ -37,7 +37,7 @@ func init() {
 
 // A plan that no longer shows its failure is tried with other timings if another build saved it.
 func TestAPlanOfAnotherBuildIsJudgedByItsSignature(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	for name, c := range map[string]struct {
 		engine        int
 		release, note string
@@ -65,7 +65,7 @@ func TestAPlanOfAnotherBuildIsJudgedByItsSignature(t *testing.T) {
 }
 
 func TestASavedPlanRecordsItsEngine(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Timed$", "-zoobreak.seeds=1..40")
 	require.False(t, passed, output)

@@ -11,6 +11,7 @@ import (
 )
 
 func TestTheReportOfAPassingSeed(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Fine$", "-zoobreak.report")
 	require.False(t, passed)
@@ -33,7 +34,7 @@ func TestTheReportOfAPassingSeed(t *testing.T) {
 
 func TestAVerbosePassLeavesThePageOfItsHunt(t *testing.T) {
 	slowtest.Mark(t)
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	file := filepath.Join(dir, "zoobreak-out", "Fine", "index.html")
 	passed, output := victim(t, dir, "^Fine$", "-zoobreak.verbose=false")
@@ -49,7 +50,7 @@ func TestAVerbosePassLeavesThePageOfItsHunt(t *testing.T) {
 
 func TestTheReportOfAFailingSeedHasPorcupinesDrawing(t *testing.T) {
 	slowtest.Mark(t)
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	_, output := victim(t, dir, "^Misanswered$", "-zoobreak.seeds=", "-zoobreak.seed=2", "-zoobreak.report", "-zoobreak.shrink=0")
 	require.FileExists(t, filepath.Join(dir, "zoobreak-out", "Misanswered-seed-2", "porcupine.html"), output)

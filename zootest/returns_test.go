@@ -6,6 +6,8 @@ import (
 
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // watchFor looks at a node once a second, and returns at its first error.
@@ -32,6 +34,7 @@ func init() {
 }
 
 func TestAReturnIsExcusedOnlyIfTheWorkWasDone(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	flags := []string{"-zoobreak.seeds=1..6", "-zoobreak.verbose", "-zoobreak.accept=go-zookeeper/slow-handshake"}
 	passed, output := victim(t, t.TempDir(), "^WatcherInItsLastRound$", flags...)
 	require.True(t, passed, output)

@@ -50,6 +50,7 @@ func init() {
 
 func TestHowTestsEnd(t *testing.T) {
 	slowtest.Mark(t)
+	slowtest.ShortSeeds(t)
 	for _, c := range []struct {
 		victim string
 		args   []string
@@ -78,6 +79,7 @@ func TestHowTestsEnd(t *testing.T) {
 // A plan that zoobreak test has saved is no reason for go test to fail for ever.
 func TestAPlanOfTierBPassesInEitherTier(t *testing.T) {
 	realproc.Need(t)
+	slowtest.ShortSeeds(t)
 	dir, p := t.TempDir(), scenario("Fine", small.orDefault(), nil).Draw(1)
 	p.Faults = []fault.Clause{{Kind: fault.Pause, Who: fault.Client(1), At: 1e9, For: 1e9}}
 	require.NoError(t, os.MkdirAll(filepath.Join(dir, kept), 0o777))

@@ -40,6 +40,7 @@ func rejoining(patience time.Duration) func(*zootest.Process) {
 
 func TestAThoroughHuntOutlastsTheRetriesOfARecovery(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	inScratchDir(t)
 	isMember := zootest.Eventually("it is a member", func(tree *zootest.Tree) error {
 		if !tree.Get("/member").Exists() {

@@ -9,6 +9,7 @@ import (
 	"github.com/go-zookeeper/zk"
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
@@ -53,6 +54,7 @@ func init() {
 }
 
 func TestWhatAHuntSaysOfRecipes(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	for _, c := range []struct {
 		name   string
 		passes bool

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -31,7 +32,7 @@ func TestVariablesDrawThePlansOfTheFieldsAndOptions(t *testing.T) {
 }
 
 func TestAPlanKeepsTheSettingsOfItsFlags(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	_, output := victim(t, dir, "^Broken$", "-zoobreak.strict", "-zoobreak.shrink=0", "-zoobreak.time-limit=1m")
 	require.Contains(t, output, "-zoobreak.time-limit is ignored")

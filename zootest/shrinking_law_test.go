@@ -108,6 +108,7 @@ func init() {
 // Shrinking keeps the premises: the correct program passes each shrunk plan.
 func TestTheFixedProgramPassesItsShrunkPlans(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	for seed := range uint64(8) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			dir := t.TempDir()

@@ -30,6 +30,7 @@ func init() { victims = append(victims, premiseVictims...) }
 
 func TestShrinkingKeepsWhatOnlyTheFixedProgramNeeds(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	for _, v := range premiseVictims {
 		t.Run(v.Name, func(t *testing.T) {
 			dir := t.TempDir()

@@ -90,6 +90,7 @@ func init() {
 }
 
 func TestNothingOfATestIsDropped(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	for _, c := range []struct {
 		victim string
 		passes bool
@@ -121,7 +122,7 @@ func TestNothingOfATestIsDropped(t *testing.T) {
 
 func TestStateOfEarlierRunsIsNamed(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	seeds := "-zoobreak.seeds=1.." + strconv.Itoa(3*runtime.NumCPU()) // some worker gets a third run
 	passed, output := victim(t, t.TempDir(), "^Captured$", seeds)
 	require.True(t, passed, output)
@@ -134,7 +135,7 @@ func TestStateOfEarlierRunsIsNamed(t *testing.T) {
 
 func TestOperationsArriveAndShrink(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	_, output := victim(t, dir, "^Operated$")
 	require.Contains(t, output, "dropped 17")
@@ -159,6 +160,7 @@ func TestFuzzingIsRefused(t *testing.T) {
 }
 
 func TestADataRaceIsAFinding(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^DataRace$", "-zoobreak.shrink=0", "-test.timeout=2m")
 	require.Equal(t, buildSetting("-race") != "true", passed, output)
 	if !passed {

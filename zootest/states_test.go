@@ -49,6 +49,7 @@ func rewrite(t *testing.T, dir string, change func(r *hunt.Repro)) {
 // A plan that passes only by its timing is not fixed.
 func TestAPlanThatMissesItsRaceStillFails(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Racy$", "-zoobreak.seeds=1..20", withNeighbors)
 	require.False(t, passed, output)
@@ -70,6 +71,7 @@ func TestAPlanThatMissesItsRaceStillFails(t *testing.T) {
 // What a test expects is no failure of its plan, and a refresh looks for it also behind a plan that seems fixed.
 func TestThePlanOfWhatIsExpected(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Expected$")
 	require.True(t, passed, output)

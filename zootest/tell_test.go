@@ -18,6 +18,7 @@ var oneLine = regexp.MustCompile(`In one line:   (zb1:\S+)`)
 // A log is enough to reproduce: the line of a failure is a plan.
 func TestTheLineOfAFailureReproducesIt(t *testing.T) {
 	slowtest.Mark(t)
+	slowtest.ShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Broken$")
 	require.False(t, passed)
 	line := oneLine.FindStringSubmatch(output)
@@ -42,6 +43,7 @@ func TestTheLineOfAFailureReproducesIt(t *testing.T) {
 // What machines read: attributes, an annotation at the line of the failure, the summary of the step.
 func TestABuildServerIsTold(t *testing.T) {
 	slowtest.Mark(t)
+	slowtest.ShortSeeds(t)
 	dir := t.TempDir()
 	summary := filepath.Join(dir, "summary.md")
 	t.Setenv("GITHUB_ACTIONS", "true")
@@ -66,7 +68,7 @@ func TestABuildServerIsTold(t *testing.T) {
 
 // Reports go where go test keeps artifacts, if it does.
 func TestArtifacts(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	_, output := victim(t, dir, "^Broken$", "-test.artifacts", "-test.outputdir="+dir)
@@ -78,6 +80,7 @@ func TestArtifacts(t *testing.T) {
 
 // Hunts that are to run in parallel take turns, and find what they find alone.
 func TestParallelHuntsTakeTurns(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Together$")
 	require.True(t, passed, output)
 	require.Equal(t, 2, strings.Count(output, " seeds passed"))
@@ -86,6 +89,7 @@ func TestParallelHuntsTakeTurns(t *testing.T) {
 // Who waits for ever for what nobody holds is found, and told where.
 func TestAProgramThatNeverEnds(t *testing.T) {
 	slowtest.Mark(t)
+	slowtest.ShortSeeds(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Gap$")
 	require.False(t, passed)
@@ -107,6 +111,7 @@ func TestTheDeadlineIsKept(t *testing.T) {
 // What is kept in reserve is of the whole timeout, and not for the next hunt to take.
 func TestAHuntWithoutTimeFails(t *testing.T) {
 	slowtest.Mark(t)
+	slowtest.ShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^NearTimeout$", "-zoobreak.seeds=1..1000000", "-test.timeout=61s")
 	require.False(t, passed, output)
 	require.Contains(t, output, "nothing was run: the -timeout of 10m0s, which covers all tests of the package, is nearly used up")
@@ -127,6 +132,7 @@ func TestFreshSeeds(t *testing.T) {
 
 // Without a debugger one sees where everybody stands before an event.
 func TestStoppingBeforeAnEvent(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.seeds=", "-zoobreak.seed=3", "-zoobreak.break=80")
 	require.True(t, passed, output)
 	require.Contains(t, output, "before event 80, after\n")
@@ -137,6 +143,7 @@ func TestStoppingBeforeAnEvent(t *testing.T) {
 }
 
 func TestAFailureFitsOnOneScreen(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	for _, variable := range []string{"CI", "GITHUB_ACTIONS", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION"} {
 		t.Setenv(variable, "")
 	}

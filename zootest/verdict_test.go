@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 func init() {
@@ -35,7 +36,7 @@ func readRoot(p *Process) {
 }
 
 func TestAProgramThatOnlyMakesRequestsPasses(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Reader$")
 	require.True(t, passed, output)
 	require.Regexp(t, `\b3 seeds passed`, output)
@@ -43,13 +44,14 @@ func TestAProgramThatOnlyMakesRequestsPasses(t *testing.T) {
 }
 
 func TestAnAcceptedFindingDoesNotMakeAVacuousHuntPass(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Unconnected$")
 	require.False(t, passed, output)
 	require.Contains(t, output, "3 runs prove nothing: 3 vacuous")
 }
 
 func TestAPlanWhoseFailureIsGoneIsFixedEvenIfItsRunIsVacuous(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	p := scenario("Lazy", World{Clients: 1, Duration: 3 * time.Second}.orDefault(), nil).Draw(1)
 	p.Faults = nil
 	dir := keeping(t, "Lazy-1.json", &hunt.Repro{Version: hunt.ReproVersion, Signature: "test-failed: once", Plan: p})

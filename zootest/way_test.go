@@ -182,7 +182,7 @@ func withStrongSeeds(t *testing.T, dir, name string, passes bool, args ...string
 }
 
 func TestStrongSeedsRestartClientsAndTheirPlansReplay(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	if guest.Exact {
 		return
 	}
@@ -199,7 +199,7 @@ func TestStrongSeedsRestartClientsAndTheirPlansReplay(t *testing.T) {
 }
 
 func TestKillsThatATestAsksForAreNotDropped(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	realproc.Need(t)
 	slowtest.Mark(t)
 	passed, output := victim(t, t.TempDir(), "^AsksForKills$", "-zoobreak.seeds=1..20", "-zoobreak.shrink=0")

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/hunt/worker"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
@@ -80,6 +81,7 @@ func TestAClusterThatOnlyAssertsPassesIfItReachesAServer(t *testing.T) {
 }
 
 func TestGoTestLearnsWhatWorkersRead(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if os.Getenv("ZOOTEST_READS") != "" { // a victim would not do: testing.Main logs no inputs
 		huntAfter(t, func() { os.ReadFile(os.Getenv("ZOOTEST_INPUT")) })
 		return
@@ -107,6 +109,7 @@ func TestGoTestLearnsWhatWorkersRead(t *testing.T) {
 }
 
 func TestASkipInAProgramSkipsButHidesNoFinding(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	for _, c := range []struct {
 		name   string
 		passes bool
@@ -124,6 +127,7 @@ func TestASkipInAProgramSkipsButHidesNoFinding(t *testing.T) {
 }
 
 func TestAfterChdirPlansStayInThePackage(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	dir := t.TempDir()
 	require.NoError(t, os.Mkdir(filepath.Join(dir, "fixtures"), 0o777))
 	_, output := victim(t, dir, "^ChangesDir$", "-zoobreak.shrink=0")
@@ -133,6 +137,7 @@ func TestAfterChdirPlansStayInThePackage(t *testing.T) {
 }
 
 func TestPlansAndReportsOutliveATemporaryDirectory(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	dir := t.TempDir()
 	_, output := victim(t, dir, "^LeavesPackage$", "-zoobreak.shrink=0")
 	require.Len(t, files(t, filepath.Join(dir, kept, "*.json")), 1, output)

@@ -39,6 +39,7 @@ func init() { victims = append(victims, testing.InternalTest{Name: "Imported", F
 
 func TestAHuntFromImportedDataReplays(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(filepath.Join(dir, "data"), os.DirFS("../testdata/apache-zookeeper")))
 	passed, output := victim(t, dir, "^Imported$")

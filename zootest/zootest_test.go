@@ -23,7 +23,6 @@ import (
 const victimsOnly = "ZOOTEST_VICTIMS"
 
 func TestMain(m *testing.M) {
-	slowtest.ShortHunts()
 	if os.Getenv(victimsOnly) == "" {
 		os.Exit(m.Run())
 	}
@@ -112,8 +111,8 @@ func victim(t *testing.T, dir, pattern string, args ...string) (passed bool, out
 	var out bytes.Buffer
 	c := exec.Command(os.Args[0], append([]string{"-test.v", "-test.run=" + pattern, "-zoobreak.seeds=1..3"}, args...)...)
 	c.Dir, c.Stdout, c.Stderr = dir, &out, &out
-	c.Env = append(os.Environ(), victimsOnly+"=1", "GORACE=atexit_sleep_ms=0") // or each would end a second late
-	c.Env = append(c.Env, variable("no-neighbors")+"=true")                    // they cost runs: see withNeighbors
+	c.Env = append(slowtest.Env(t, os.Environ()...), victimsOnly+"=1", "GORACE=atexit_sleep_ms=0") // or each would end a second late
+	c.Env = append(c.Env, variable("no-neighbors")+"=true")                                        // they cost runs: see withNeighbors
 	err := c.Run()
 	var exit *exec.ExitError
 	if err != nil && !errors.As(err, &exit) {
@@ -132,6 +131,7 @@ func files(t *testing.T, pattern string) []string {
 // A failure is told as a story, kept as a plan, and reported; from then on the plan is run
 // first, until the program is fixed, and after that, too.
 func TestAFailureIsKeptAndRunFirst(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	const breaks = `ME-effect\)\s.*FOUND [0-9a-f]{4}` // in the results matrix
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Broken$")
@@ -173,6 +173,7 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 
 // A clean hunt says how far it reaches.
 func TestACleanHuntSaysHowFarItReaches(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Fine$", "-zoobreak.verbose")
 	require.True(t, passed, output)
 	require.Regexp(t, `\b3 seeds passed`, output)
@@ -185,6 +186,7 @@ func TestACleanHuntSaysHowFarItReaches(t *testing.T) {
 
 // A hunt that proves nothing fails, and asks what is likely to be missing.
 func TestAHuntThatProvesNothingFails(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Lazy$")
 	require.False(t, passed)
 	require.Contains(t, output, "zootest: no verdict: 3 runs prove nothing: 3 vacuous, 0 undecided")
@@ -201,13 +203,14 @@ func TestAClusterThatProvesNothingGetsNoAdviceAboutZooKeeper(t *testing.T) {
 
 // What is accepted is counted and does not fail the test.
 func TestAcceptedRulesAreCounted(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Forgiven$")
 	require.True(t, passed, output)
 	require.Contains(t, output, "Accepted: ME-belief, violated in 3 runs.")
 }
 
 func TestMistakesOfTheCaller(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "other.json"), scenarios.Servers().Draw(1).JSON(), 0o666))
 	for _, c := range []struct {
@@ -235,7 +238,7 @@ func TestMistakesOfTheCaller(t *testing.T) {
 // A subtest is a test like others: its workers run it and nothing else, and its command
 // means it, whatever characters its name has.
 func TestSubtests(t *testing.T) {
-	t.Parallel()
+	slowtest.ParallelWithShortSeeds(t)
 	slowtest.Mark(t)
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Nested$")

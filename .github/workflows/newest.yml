@@ -20,7 +20,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - name: Allow the network namespaces in which real processes run
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: make newest WITHOUT=linux
+      - run: WITHOUT=linux scripts/newest.sh
   linux:
     runs-on: ubuntu-latest
     container: debian:stable # this part takes its packages from Debian
@@ -33,4 +33,4 @@ jobs:
       - uses: actions/setup-go@v5
         with:
           go-version: stable
-      - run: git config --global --add safe.directory "$PWD" && make newest NEWEST=linux
+      - run: git config --global --add safe.directory "$PWD" && scripts/newest.sh linux

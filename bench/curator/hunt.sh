@@ -13,9 +13,12 @@ failure() {
   echo "fails with $(jq '.plan.faults | length' "${plans[0]}") faults: $(sed -n 's/^java.lang.AssertionError: //p' "$1" | head -n 1)"
 }
 
+code=0
 for mistake in "${mistakes[@]}"; do
   rm -rf zoobreak-plans # the plan of one mistake must not find the next
   log=target/$mistake.log start=$SECONDS result=passes
   mvn -B test -Dzoobreak.keep-going=false -Dsession="${SESSION:-4}" -Dmistake="${mistake#correct}" >"$log" 2>&1 || result=$(failure "$log")
   printf '%-23s %3d s  %s\n' "$mistake" $((SECONDS - start)) "${result:-error: see $log}"
+  [ -n "$result" ] || code=1
 done
+exit $code

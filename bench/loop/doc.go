@@ -1,5 +1,5 @@
 // Command loop measures the processor time from an edit to a verdict, with two checkouts of zoobreak side by side.
-// make bench-loop runs it, and make last-release compares the verdicts of correct tests with it.
+// The rows cost and last-release of make long run it.
 //
 // Owns: the programs that are measured, which are the same for both checkouts, and the table of results.
 //

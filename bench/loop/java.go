@@ -13,6 +13,7 @@ type javaProject struct {
 	checkout  *checkout
 	dir       string
 	classPath string
+	allWorkers bool // it has the default number of workers, and not one
 }
 
 // newJavaProject returns that of the tutorial.
@@ -87,7 +88,10 @@ func (p *javaProject) test(exit int, options ...string) (sample, error) {
 }
 
 func (p *javaProject) testClass(class string, exit int, options ...string) (sample, error) {
-	env := []string{"XDG_CACHE_HOME=" + filepath.Join(p.checkout.module, "cache"), "ZOOBREAK_BINARY=" + p.checkout.binary(zoobreak), "ZOOBREAK_WORKERS=1"}
+	env := []string{"XDG_CACHE_HOME=" + filepath.Join(p.checkout.module, "cache"), "ZOOBREAK_BINARY=" + p.checkout.binary(zoobreak)}
+	if !p.allWorkers {
+		env = append(env, "ZOOBREAK_WORKERS=1")
+	}
 	launcher := []string{"-XX:TieredStopAtLevel=1", "-cp", p.classPath, "org.junit.platform.console.ConsoleLauncher", "execute", "-c", class}
 	return command{dir: p.dir, env: env, exit: exit}.run(slices.Concat(offline, []string{"java"}, options, launcher)...)
 }

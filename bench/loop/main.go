@@ -16,7 +16,7 @@ import (
 var (
 	beforeFlag = flag.String("before", "", "the `directory` of the older checkout, or a commit; both sides run its recipes")
 	afterFlag  = flag.String("after", "..", "the `directory` of the newer checkout")
-	rowsFlag   = flag.String("rows", "lock,mistakes,redis,java,module,curator,services,passing,correct,build", "what to measure")
+	rowsFlag   = flag.String("rows", "defaults,lock,mistakes,redis,java,module,curator,services,passing,correct,build", "what to measure")
 	onlyFlag   = flag.String("only", "", "measure only the cases whose names match this regular `expression`")
 	nameFlag   = flag.String("name", "orders", "the name of the recipes' subtests, which decides what their seeds draw")
 	seedsFlag  = flag.Int("seeds", 200, "how many seeds each correct recipe passes")

@@ -50,6 +50,7 @@ func rows(before *checkout) map[string]row {
 		"module":   {cases: []benchCase{{"the first run of five tests in Java", firstRunOfModule}}},
 		"curator":  {cases: curatorCases(before), sum: "**all mistakes of bench/curator**"},
 		"services": {cases: serviceCases(before), seconds: 240},
+		"defaults": {cases: defaultCases(before), seconds: 120},
 		"passing":  {cases: passing, sum: "**all correct recipes**"},
 		"correct":  {cases: correctCases(before), sum: "**all correct tests**"},
 		"build":    {cases: []benchCase{coldBuild("the command", zoobreak), coldBuild("a user's test", lockTest)}},

@@ -56,18 +56,24 @@ func newInvoicesProject(c, before *checkout) (*javaProject, error) {
 	return p, cmp.Or(err, p.compile("classes", sources...))
 }
 
-// passShards installs the checkout's plugin into a new virtual environment.
 func passShards(c *checkout) (sample, error) {
-	dir, err := c.prepare(zoobreak)
+	inProject, pytest, err := newPythonProject(c, filepath.Join(c.module, "testdata", "shards"))
 	if err != nil {
 		return sample{}, err
 	}
-	if err := os.CopyFS(dir, os.DirFS(filepath.Join(c.module, "testdata", "shards"))); err != nil {
-		return sample{}, err
+	return inProject.run(append(pytest, "--zoobreak-workers=1", "--zoobreak-seeds=20")...)
+}
+
+// newPythonProject copies a project, installs the checkout's plugin into a new virtual environment, and makes a run without faults.
+func newPythonProject(c *checkout, source string) (inProject command, pytest []string, err error) {
+	if inProject.dir, err = c.prepare(zoobreak); err != nil {
+		return inProject, nil, err
+	}
+	if err := os.CopyFS(inProject.dir, os.DirFS(source)); err != nil {
+		return inProject, nil, err
 	}
 	plugin := filepath.Join(c.source, "cmd", "zoobreak", "packages", "python")
-	pytest := slices.Concat(offline, []string{".venv/bin/pytest", "--zoobreak-workers=1"})
-	inProject := command{dir: dir}
+	pytest = slices.Concat(offline, []string{".venv/bin/pytest"})
 	for _, step := range [][]string{
 		{"python3", "-m", "venv", ".venv"},
 		{".venv/bin/pip", "install", "pytest==8.4.2", "kazoo==2.10.0"},
@@ -75,8 +81,8 @@ func passShards(c *checkout) (sample, error) {
 		slices.Concat(pytest, []string{"--zoobreak-no-faults", "--zoobreak-seeds=1"}),
 	} {
 		if _, err := inProject.run(step...); err != nil {
-			return sample{}, err
+			return inProject, nil, err
 		}
 	}
-	return inProject.run(append(pytest, "--zoobreak-seeds=20")...)
+	return inProject, pytest, nil
 }

@@ -4,10 +4,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // The program declares nothing, and only a kill in the milliseconds between two writes leaves half a pair.
 func TestAKillFallsBetweenTwoWrites(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if !withKazoo(t) {
 		return
 	}

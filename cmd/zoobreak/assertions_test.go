@@ -12,6 +12,7 @@ import (
 
 func TestAssertionsOverAHunt(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -25,7 +25,7 @@ func programsIn(t *testing.T, files map[string]string) (dir string, zoobreak fun
 	}
 	return dir, func(args ...string) result {
 		c := exec.Command(binary, args...)
-		c.Dir, c.Env = dir, slowtest.ShortEnv("PATH=/usr/bin:/bin", "SECRET=the-secret-value")
+		c.Dir, c.Env = dir, slowtest.Env(t, "PATH=/usr/bin:/bin", "SECRET=the-secret-value")
 		return run(t, c)
 	}
 }
@@ -46,6 +46,7 @@ done`
 
 func TestAProgramFromFindingToReplay(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -76,6 +77,7 @@ func TestAProgramFromFindingToReplay(t *testing.T) {
 
 func TestNoStoredCommandIsExecuted(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -99,6 +101,7 @@ func TestNoStoredCommandIsExecuted(t *testing.T) {
 }
 
 func TestWhatAProgramDoesWrong(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -84,6 +84,7 @@ const unorderedServices = `services:
 
 func TestARestartPolicyRetriesDuringTheStart(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -74,6 +74,7 @@ threading.Thread(target=os.execv, args=("/bin/cat", ["cat", "/proc/self/maps"]))
 
 func TestRunsRepeatUnderDockersDefaultProfile(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

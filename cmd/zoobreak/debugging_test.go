@@ -33,6 +33,7 @@ sleep 1000`
 
 func TestARunWithoutFaultsShowsOutputAsItComes(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -66,6 +67,7 @@ func startAndScan(t *testing.T, c *exec.Cmd) *bufio.Scanner {
 
 func TestAFindingHasTheWholeOutputAndTheLogs(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -116,7 +118,7 @@ time.sleep(99)
 	dir, zoobreak := programsIn(t, map[string]string{"w.py": program})
 	zoobreak("run", "--no-faults", "--clients", "1", "--out", "o", "--", "python3", "w.py")
 	replay := exec.Command(binary, "replay", "o/program-seed-1", "--at", "1.5s", "--wait", "--json", "--", "python3", "w.py")
-	replay.Dir, replay.Env = dir, slowtest.ShortEnv("PATH=/usr/bin:/bin")
+	replay.Dir, replay.Env = dir, slowtest.Env(t, "PATH=/usr/bin:/bin")
 	lines := startAndScan(t, replay)
 	require.True(t, lines.Scan())
 	stacks := contentOf(t, dir, printed(t, `"dir":"(.*?)"`, lines.Text()), "client-A/stacks.txt")
@@ -159,6 +161,7 @@ func commandsOf(t *testing.T, finding, terminal, junit string) map[string][]stri
 
 func TestEveryCommandOfAProgramsReportWorks(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -186,6 +189,7 @@ func TestEveryCommandOfAProgramsReportWorks(t *testing.T) {
 
 func TestAFolderOfPlansIsARegressionTest(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -232,6 +236,7 @@ func TestAFolderOfPlansIsARegressionTest(t *testing.T) {
 
 func TestOwnOutputChangesNoRun(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

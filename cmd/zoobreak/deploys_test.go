@@ -31,7 +31,7 @@ func TestAProgramIsUpgradedFromThePreviousOne(t *testing.T) {
 
 	c := exec.Command(binary, "hunt", "--seeds", "1", "--workers", "1", "--servers", "store.yaml", "--clients", "2",
 		"--previous", "python3 billing_v1.py", "--", "python3", "billing_v2.py")
-	c.Dir, c.Env = dir, slowtest.ShortEnv("PATH=/usr/bin:/bin", "XDG_CACHE_HOME="+t.TempDir(), "ZOOBREAK_WITHOUT=thorough,pauses")
+	c.Dir, c.Env = dir, slowtest.Env(t, "PATH=/usr/bin:/bin", "XDG_CACHE_HOME="+t.TempDir(), "ZOOBREAK_WITHOUT=thorough,pauses")
 	r := run(t, c)
 	assert.Equal(t, 1, r.code, r.err)
 	for _, want := range []string{"is charged 2 times", "restarts as the new version", "[previous]", "[new]", "The failure needs the upgrade:", "--previous"} {
@@ -94,7 +94,7 @@ func huntFirstSeed(t *testing.T, file, program string, flags ...string) result {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "s.py"), []byte(program), 0o666))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "s.yaml"), []byte(file), 0o666))
 	c := exec.Command(binary, append([]string{"hunt", "s.yaml", "--seeds", "1", "--workers", "1", "--shrink", "0"}, flags...)...)
-	c.Dir, c.Env = dir, slowtest.ShortEnv("PATH=/usr/bin:/bin", "XDG_CACHE_HOME="+dir, "ZOOBREAK_WITHOUT=thorough")
+	c.Dir, c.Env = dir, slowtest.Env(t, "PATH=/usr/bin:/bin", "XDG_CACHE_HOME="+dir, "ZOOBREAK_WITHOUT=thorough")
 	return run(t, c)
 }
 

@@ -27,6 +27,7 @@ func projectWithRules() map[string]string {
 
 func TestShardsMergeOnlyWithoutAnEdit(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -51,6 +52,7 @@ func TestShardsMergeOnlyWithoutAnEdit(t *testing.T) {
 
 func TestAHuntStartsOverAfterAnEdit(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -27,6 +27,7 @@ class Suite(unittest.TestCase):
 
 func TestATestRunnerMustFinish(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -67,6 +68,7 @@ func TestAProgramThatMustFinish(t *testing.T) {
 
 func TestAMistakeInTheSetupIsNoFinding(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -113,6 +115,7 @@ func TestAServerMustStayUp(t *testing.T) {
 
 func TestOnlyAFailureThatFollowsFromARefusalIsUndecided(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

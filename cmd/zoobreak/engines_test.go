@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // What the files of docs/ci are asked to hunt here, and what all their shards together say of it.
@@ -44,8 +46,9 @@ func TestAHuntByGNUParallel(t *testing.T) {
 }
 
 func TestAHuntBySlurm(t *testing.T) {
+	slowtest.LongOnly(t, "it submits jobs")
 	if os.Getenv("ZOOBREAK_SLURM") == "" {
-		t.Skip("it submits jobs: make slurm")
+		t.Skip("it needs the cluster of scripts/slurm.sh")
 	}
 	huntByScript(t, "slurm.sh")
 }

@@ -27,6 +27,7 @@ func makeForeign(t *testing.T, from, to string) {
 
 func TestAPlanOfAnotherArchitecture(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -43,6 +43,7 @@ func terminate(p *os.Process, _ io.WriteCloser) error { return p.Signal(syscall.
 
 func TestAStoppedTestReportsItsFinding(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -64,6 +65,7 @@ func TestAStoppedTestReportsItsFinding(t *testing.T) {
 
 func TestAStoppedTestNeverPasses(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

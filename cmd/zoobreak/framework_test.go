@@ -31,6 +31,7 @@ func resultOfTest(t *testing.T, zoobreak func(args ...string) result, code int, 
 
 func TestAFrameworksVerbosePassLeavesThePageOfItsHunt(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -42,6 +43,7 @@ func TestAFrameworksVerbosePassLeavesThePageOfItsHunt(t *testing.T) {
 
 func TestAFrameworksTestFromFailureToRegressionTest(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -193,6 +195,7 @@ func TestATestWhoseClientsShareAFileOrAServer(t *testing.T) {
 
 func TestAFrameworksTestEndsWithItsLifeline(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -24,6 +24,7 @@ func contentOf(t *testing.T, path ...string) string {
 
 func TestAFindingIsSavedAtOnceAndAnInterruptIsPrompt(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -51,6 +52,7 @@ func TestAFindingIsSavedAtOnceAndAnInterruptIsPrompt(t *testing.T) {
 
 func TestAHuntOfUndecidedRunsStopsEarly(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -75,6 +77,7 @@ probe: "true"
 
 func TestNoFaultIsAimedAtALeaderThatNeverIs(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -182,6 +185,7 @@ if word != b"right":
 
 func TestAShrunkPlanKeepsThePeersOfAProgram(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

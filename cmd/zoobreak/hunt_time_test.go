@@ -12,6 +12,7 @@ import (
 
 func TestAHuntForATimeReportsEachDistinctCrash(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -53,6 +54,7 @@ func TestAHuntStartsItsServersOnceForEachRoot(t *testing.T) {
 
 // The first turn of reset-sweep loses each client's first handshake, which is sent in the last instant of the start-up.
 func TestAFaultAtTheFirstRequestNeedsNoSecondStartUp(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	const client = "import os, time, kazoo.client; kazoo.client.KazooClient(os.environ['ZOOKEEPER']).start_async(); time.sleep(999)"
 	if l := enterLibrary(t, []string{"/usr/lib/python3/dist-packages/kazoo"}, "python3", "-c", client); l != nil {
 		out := l.zoobreak("hunt", "-v", "--workers=1", "--clients=1", "--seeds=1..3").out

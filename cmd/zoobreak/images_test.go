@@ -32,7 +32,7 @@ func newImageProject(t *testing.T, files map[string]string) *imageProject {
 func (p *imageProject) expect(code int, args ...string) string {
 	p.t.Helper()
 	c := exec.Command(binary, append([]string{args[0], "--pull=never"}, args[1:]...)...)
-	c.Dir, c.Env = p.dir, slowtest.ShortEnv("PATH="+string(p.Engine)+":/usr/bin:/bin", "XDG_CACHE_HOME="+p.cache, "CLASSPATH=of-this-machine")
+	c.Dir, c.Env = p.dir, slowtest.Env(p.t, "PATH="+string(p.Engine)+":/usr/bin:/bin", "XDG_CACHE_HOME="+p.cache, "CLASSPATH=of-this-machine")
 	r := run(p.t, c)
 	require.Equal(p.t, code, r.code, r.err+r.out)
 	return r.err + r.out
@@ -96,6 +96,7 @@ const lockedService = `services:
 
 func TestABareComposeFileIsCheckedForRecovery(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -126,6 +127,7 @@ func TestABareComposeFileIsCheckedForRecovery(t *testing.T) {
 
 func TestAJVMBehindAnEntrypointGetsAnArchive(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -1,7 +1,6 @@
 package main_test
 
 import (
-	"flag"
 	"os"
 	"path/filepath"
 	"strings"
@@ -10,8 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
-
-var install = flag.Bool("install", false, "also test go install and go get -tool, which compile everything twice")
 
 // The commands for the published module.
 const (
@@ -59,9 +56,8 @@ func emptyHome(t *testing.T) string {
 // The go command packs the module itself here, so a replace directive, an embedded file that a nested module takes away, or a
 // file name that a module may not have fails this test as it would fail a user.
 func TestInstalling(t *testing.T) {
-	if !*install {
-		t.Skip("it takes minutes: go test ./cmd/zoobreak -run Installing -install")
-	}
+	slowtest.LongOnly(t, "go install and go get -tool compile everything twice")
+	slowtest.ShortSeeds(t)
 	u := &newUser{home: emptyHome(t)}
 	dependencies := "file://" + strings.TrimSpace(u.must(t, ".", "go env GOMODCACHE")) + "/cache/download"
 	u.env = []string{
@@ -79,7 +75,7 @@ func TestInstalling(t *testing.T) {
 
 	// What the go command downloaded is laid out as a module proxy. From here on nothing else has zoobreak.
 	u.must(t, u.home, "mkdir -p proxy/github.com && mv modules/cache/download/github.com/zoobreak proxy/github.com && rm -rf repository modules/cache/vcs modules/github.com/zoobreak")
-	u.env = append(slowtest.ShortEnv(u.env...), "GOPROXY=file://"+filepath.Join(u.home, "proxy")+","+dependencies)
+	u.env = append(u.env, "GOPROXY=file://"+filepath.Join(u.home, "proxy")+","+dependencies)
 	u.must(t, u.home, "rm bin/zoobreak && "+goInstall)
 
 	t.Run("outside any module", u.huntsAnywhere)

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // jvmScript builds a library, and a program that comes before it on the class path.
@@ -41,6 +43,7 @@ func (l *libraryTest) outputOfOneRun() string {
 }
 
 func TestAJVMOfAScriptHasAnArchiveThatHidesNoClassOfTheProject(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	l := enterLibrary(t, []string{"/usr/bin/javac"}, "sh", "start.sh")
 	if l == nil {
 		return
@@ -60,6 +63,7 @@ func TestAJVMOfAScriptHasAnArchiveThatHidesNoClassOfTheProject(t *testing.T) {
 }
 
 func TestCommandsThatLoadTheSameClassesShareAnArchive(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	l := enterLibrary(t, []string{"/usr/bin/javac"})
 	if l == nil {
 		return
@@ -94,6 +98,7 @@ mkdir -p classes/shop && seq -f classes/shop/not-listed-%g.class 7000 | xargs to
 javac -d classes Launcher.java Buys.java && jar cf shop.jar -C classes shop && rm -r classes/shop`
 
 func TestTheTestsOfAModuleShareOneArchive(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	l := enterLibrary(t, []string{"/usr/bin/javac"})
 	if l == nil {
 		return

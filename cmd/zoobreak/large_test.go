@@ -31,11 +31,11 @@ const (
 )
 
 // BenchmarkLarge loads a server of this machine with many znodes, kills it with a snapshot and
-// 100,000 log entries behind it on the disk, and starts it again: make bench-large. It tells
+// 100,000 log entries behind it on the disk, and starts it again: make long ROWS=bench-large. It tells
 // what is resident, by /proc, and how long the start takes until a client has an answer.
 func BenchmarkLarge(b *testing.B) {
 	if *large == 0 {
-		b.Skip("it takes minutes: make bench-large")
+		b.Skip("it takes minutes: make long ROWS=bench-large")
 	}
 	dir := b.TempDir()
 	for b.Loop() {

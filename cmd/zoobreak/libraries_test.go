@@ -57,7 +57,7 @@ func pathWithJDK() string {
 
 func (l *libraryTest) zoobreak(args ...string) result {
 	c := exec.Command(binary, slices.Concat(args, []string{"--"}, l.program)...)
-	c.Dir, c.Env = l.dir, slowtest.ShortEnv(pathWithJDK(), "XDG_CACHE_HOME="+filepath.Join(l.dir, "cache"))
+	c.Dir, c.Env = l.dir, slowtest.Env(l.T, pathWithJDK(), "XDG_CACHE_HOME="+filepath.Join(l.dir, "cache"))
 	return run(l.T, c)
 }
 
@@ -83,6 +83,7 @@ func (l *libraryTest) assertReplays(plan, rule string) {
 }
 
 func TestKazoo(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	l := enterLibrary(t, []string{"/usr/bin/python3", "/usr/lib/python3/dist-packages/kazoo"}, "python3", example(t, "kazoo/rwlock.py"))
 	if l == nil {
 		return
@@ -95,6 +96,7 @@ func TestKazoo(t *testing.T) {
 }
 
 func TestCurator(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	l := enterLibrary(t, []string{"/usr/bin/javac", "/usr/share/java/curator-recipes.jar"}, "java", "-cp", "examples.jar", "Latch")
 	if l == nil {
 		return

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // lateHolder works under a lock until its session has expired. Its argument says which thread then releases the lock.
@@ -38,6 +40,7 @@ time.sleep(1000)
 `
 
 func TestOnlyAListenerIsBlamedForReleasingAtLost(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	l := enterLibrary(t, []string{"/usr/bin/python3", "/usr/lib/python3/dist-packages/kazoo"})
 	if l == nil {
 		return

@@ -19,6 +19,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/recipes"
 	program "github.com/zoobreak/zoobreak/cmd/zoobreak"
+	"github.com/zoobreak/zoobreak/internal/testkit/built"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios/catalogue"
 )
@@ -29,43 +30,16 @@ var update = flag.Bool("update", false, "rewrite the golden files")
 var binary string
 
 func TestMain(m *testing.M) {
-	slowtest.ShortHunts()
 	if os.Getenv(leaksEnv)+os.Getenv(greetingEnv) != "" {
 		program.MainWith(leaks()...)
 		return
 	}
 	flag.Parse()
 	os.Setenv("ZOOBREAK_TIER", "A") // the other one is tier_test.go's
-	if binary = os.Getenv(builtEnv); binary != "" {
-		os.Exit(m.Run())
-	}
-	dir, err := os.MkdirTemp("", "zoobreak")
-	if err == nil {
-		binary = filepath.Join(dir, "zoobreak")
-		os.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH")) // as if installed
-		os.Setenv(builtEnv, binary)
-		err = build()
-	}
-	code := 1
-	if err == nil {
-		code = m.Run()
-	}
-	os.RemoveAll(dir)
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-	}
-	os.Exit(code)
-}
-
-// builtEnv names the program for a test that runs again in a namespace, which would otherwise link it again.
-const builtEnv = "COMMAND_TESTS_BINARY"
-
-func build() error {
-	out, err := exec.Command("go", "build", "-o", binary, ".").CombinedOutput()
-	if err != nil {
-		return fmt.Errorf("the program does not build: %w\n%s", err, out)
-	}
-	return nil
+	os.Exit(built.Run(m, func(command string) {
+		binary = command
+		os.Setenv("PATH", filepath.Dir(command)+string(os.PathListSeparator)+os.Getenv("PATH")) // as if installed
+	}))
 }
 
 // result is what one call of the program did.
@@ -90,7 +64,7 @@ func zoobreakIn(t *testing.T, dir string, args ...string) result {
 func run(t *testing.T, c *exec.Cmd) result {
 	t.Helper()
 	var out, stderr bytes.Buffer
-	c.Stdout, c.Stderr = &out, &stderr
+	c.Stdout, c.Stderr, c.Env = &out, &stderr, slowtest.Env(t, c.Environ()...)
 	err := c.Run()
 	var exit *exec.ExitError
 	if err != nil && !errors.As(err, &exit) {

@@ -69,7 +69,7 @@ func TestNoProcessOutlivesZoobreak(t *testing.T) {
 		for _, signal := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGKILL} {
 			t.Run(fmt.Sprint(line, ", ", signal), func(t *testing.T) {
 				c := exec.Command(binary, strings.Fields(line)...)
-				c.Dir, c.Env = dir, slowtest.ShortEnv("PATH="+dir+":/usr/bin:/bin")
+				c.Dir, c.Env = dir, slowtest.Env(t, "PATH="+dir+":/usr/bin:/bin")
 				require.NoError(t, c.Start())
 				defer c.Wait()
 				defer c.Process.Kill()

@@ -24,6 +24,7 @@ probe: 'true'
 
 func TestABlankPIDFileIsRemovedUnlessAllChecksAreOn(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

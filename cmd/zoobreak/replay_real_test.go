@@ -139,7 +139,7 @@ type conversation struct {
 
 func converse(t *testing.T, dir string, words ...string) *conversation {
 	c := &conversation{Cmd: exec.CommandContext(t.Context(), words[0], words[1:]...), t: t}
-	c.Dir, c.Env = dir, slowtest.ShortEnv(pathWithJDK(), "TMPDIR="+dir)
+	c.Dir, c.Env = dir, slowtest.Env(t, pathWithJDK(), "TMPDIR="+dir)
 	output, err := c.StdoutPipe()
 	require.NoError(t, err)
 	c.input, err = c.StdinPipe()

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 func TestALostWriteIsComparedWithItsReply(t *testing.T) {
@@ -33,6 +35,7 @@ func TestALostWriteIsComparedWithItsReply(t *testing.T) {
 }
 
 func TestALoadThatGetsOnlyErrorsIsNoPass(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	hunt := hunting(t)
 	if hunt == nil {
 		return

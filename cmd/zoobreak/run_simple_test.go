@@ -5,9 +5,12 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 func TestRunShowsTheOutputOfASimpleRunThatFails(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if !withKazoo(t) {
 		return
 	}

@@ -149,7 +149,7 @@ func TestALoginIsMaskedInWhatIsWrittenDuringTheRun(t *testing.T) {
 	dir, _ := programsIn(t, loginFromAFile)
 	c := exec.Command(binary, "run", "s.yaml", "--seed=1", "--output")
 	trace := filepath.Join(t.TempDir(), "calls")
-	c.Dir, c.Env = dir, slowtest.ShortEnv("PATH=/usr/bin:/bin", "ZOOBREAK_SYSCALLS="+trace)
+	c.Dir, c.Env = dir, slowtest.Env(t, "PATH=/usr/bin:/bin", "ZOOBREAK_SYSCALLS="+trace)
 	r := run(t, c)
 	require.Equal(t, 1, r.code, r.out+r.err)
 	assert.Contains(t, r.out+r.err, "logged in with *************")

@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // announcer writes each second for 12 s, and repeats no failed write. Only the loss of its last one shows.
@@ -41,6 +43,7 @@ func linesOfType(t *testing.T, r result, name string) (all []object) {
 }
 
 func TestASeedOfAProgramIsTheSameInEveryCommand(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if !withKazoo(t) {
 		return
 	}
@@ -59,6 +62,7 @@ func TestASeedOfAProgramIsTheSameInEveryCommand(t *testing.T) {
 }
 
 func TestAServerThatUsesZooKeeperGetsLateRuns(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if !withKazoo(t) {
 		return
 	}
@@ -90,6 +94,7 @@ while True:
 `
 
 func TestThoroughAddsRunsAndHostNames(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if !withKazoo(t) {
 		return
 	}

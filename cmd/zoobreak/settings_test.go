@@ -66,6 +66,7 @@ var frontEnds = []struct {
 }
 
 func TestEverySettingInEveryFrontEnd(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if os.Getenv("ZOOBREAK_PLAN") == "none" {
 		for _, row := range settings.Rows {
 			t.Run(row.Name, func(t *testing.T) {
@@ -121,7 +122,7 @@ func resultsOfFrontEnd(t *testing.T, script string) []string {
 	tests, err2 := os.Executable()
 	require.NoError(t, errors.Join(err, err2))
 	c := exec.Command("sh", "-c", "chmod +x zoobreak; PATH=$PWD:/usr/bin:$PATH; mkdir -p zoobreak-plans/other; : >zoobreak-plans/other/p.json\n"+script)
-	c.Dir, c.Env = dir, slices.Concat(os.Environ(), slowtest.TrueDefaults, []string{"BINARY=" + binary, "PACKAGES=" + packages, "TESTS=" + tests})
+	c.Dir, c.Env = dir, slices.Concat(os.Environ(), []string{"BINARY=" + binary, "PACKAGES=" + packages, "TESTS=" + tests})
 	out, err := c.CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	results, err := os.ReadFile(filepath.Join(dir, "results"))

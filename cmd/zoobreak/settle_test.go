@@ -14,6 +14,7 @@ import (
 
 func TestSettleGivesAConditionOfARealProcessMoreTime(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -33,6 +33,7 @@ func planOfOnlyFinding(t *testing.T, dir string) *scenarios.Plan {
 }
 
 func TestFurtherRunsShareTheWarmUpOfAJVM(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	l := enterLibrary(t, []string{"/usr/bin/javac", zooKeeperJar})
 	if l == nil {
 		return
@@ -61,6 +62,7 @@ func TestFurtherRunsShareTheWarmUpOfAJVM(t *testing.T) {
 }
 
 func TestOnlyAServerThatUsesZooKeeperStartsLate(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if !withKazoo(t) {
 		return
 	}
@@ -81,6 +83,7 @@ signal.pause()`
 }
 
 func TestLateRunsSkipTheLoadOfTheCalmRun(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if !withKazoo(t) {
 		return
 	}

@@ -79,7 +79,7 @@ func TestCoverMeasuresABinaryThatNeverExits(t *testing.T) {
 	dir := t.TempDir()
 	hunt := func() string {
 		c := exec.Command(binary, "hunt", "--cover", "--no-faults", "--seeds", "1", "--clients", "1", "--duration", "2s", "--", "./worker")
-		c.Dir, c.Env = dir, slowtest.ShortEnv(os.Environ()...)
+		c.Dir, c.Env = dir, slowtest.Env(t, os.Environ()...)
 		r := run(t, c)
 		require.Zero(t, r.code, r.out+r.err)
 		return r.out

@@ -26,6 +26,7 @@ const failingClient = `public class Fails {
 
 func TestShrinkingKeepsTheStartUpOfJVMs(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if _, err := os.Stat("/usr/bin/javac"); err != nil {
 		t.Skip("it needs Debian's JDK")
 	}

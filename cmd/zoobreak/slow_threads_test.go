@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // enterRaces is enterLibrary with a copy of testdata/threads.
@@ -40,6 +42,7 @@ func (l *libraryTest) findsRace(delays int) string {
 
 // OTHER_JDKS lists the homes of more JDKs.
 func TestSlowThreadsInJava(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	l := enterRaces(t, "/usr/bin/javac")
 	if l == nil {
 		return
@@ -62,6 +65,7 @@ func TestSlowThreadsInJava(t *testing.T) {
 
 // A worker remembers the points of an archived jar, and the new process that replays a finding does not. A signed jar is not archived.
 func TestSlowThreadsInJars(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	l := enterRaces(t, "/usr/bin/javac", "java", "-cp", "gate.jar", "Gate")
 	if l == nil {
 		return
@@ -79,12 +83,14 @@ func TestSlowThreadsInJars(t *testing.T) {
 
 // Event.set wakes its waiter twice, the second time by releasing its lock. It must be late at both.
 func TestSlowThreadsInPython(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if l := enterRaces(t, "/usr/bin/python3", "python3", "reply.py"); l != nil {
 		require.Regexp(t, `thread #\d+ of client A waits .*\s+at reply.py:11 work\s+meanwhile thread main is woken`, l.findsRace(2))
 	}
 }
 
 func TestAThreadOfPythonIsLateWhileItPrints(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if l := enterRaces(t, "/usr/bin/python3", "python3", "listing.py"); l != nil {
 		require.Contains(t, l.findsRace(1), "at listing.py:12")
 	}
@@ -103,6 +109,7 @@ func TestSlowThreadsInAServer(t *testing.T) {
 }
 
 func TestSlowThreadsInAnyProcess(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if l := enterRaces(t, "/usr/bin/gcc", "./reply"); l != nil {
 		l.shell("gcc -pthread -o reply reply.c")
 		require.Contains(t, l.findsRace(1), "after it signals or sends")

@@ -26,6 +26,7 @@ const luckyScript = `sleep 1; [ "$(od -An -N1 -tu1 /dev/urandom)" -ge 64 ] || ec
 
 func TestSnapshotsChangeNoResult(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -47,6 +48,7 @@ func TestSnapshotsChangeNoResult(t *testing.T) {
 
 func TestAFindingThatIsNotShrunkCostsNoSecondSnapshotOfItsRoot(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -61,6 +63,7 @@ var runLine = regexp.MustCompile(`"type":"run".*?"seed":"(\d+)".*?"digest":"(\w+
 
 func TestShardsAndWorkersRunASeedAlike(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -80,6 +83,7 @@ func TestShardsAndWorkersRunASeedAlike(t *testing.T) {
 
 func TestWorkersThatGoAheadChangeNoResult(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -114,6 +118,7 @@ func TestWorkersThatGoAheadChangeNoResult(t *testing.T) {
 
 func TestAShortHuntNoticesAProgramThatIsNotDeterministic(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -201,6 +206,7 @@ func buildCopyDetector(t *testing.T, statements string) func(...string) result {
 
 func TestMergedShardsReportMismatchesAsOneHuntDoes(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -223,6 +229,7 @@ func TestMergedShardsReportMismatchesAsOneHuntDoes(t *testing.T) {
 
 func TestAFindingThatOnlyASnapshotShowsIsUnconfirmed(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -236,6 +243,7 @@ func TestAFindingThatOnlyASnapshotShowsIsUnconfirmed(t *testing.T) {
 
 func TestAHuntDoesNotPassIfItsAuditShowsAFinding(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -246,6 +254,7 @@ func TestAHuntDoesNotPassIfItsAuditShowsAFinding(t *testing.T) {
 
 func TestAfterAMismatchEarlierPassesAreRepeated(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -263,6 +272,7 @@ func TestAfterAMismatchEarlierPassesAreRepeated(t *testing.T) {
 
 func TestAProgramIsNotBlamedForWhatStopsOnlyItsCopy(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -278,6 +288,7 @@ func TestAProgramIsNotBlamedForWhatStopsOnlyItsCopy(t *testing.T) {
 
 func TestAProgramIsNotBlamedIfOnlyItsCopySpins(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -289,6 +300,7 @@ func TestAProgramIsNotBlamedIfOnlyItsCopySpins(t *testing.T) {
 
 func TestACheckpointThatChangesARunTurnsSnapshotsOff(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -25,6 +25,7 @@ http.server.HTTPServer(("", 8080), Handler).serve_forever()
 
 func TestReadyAsAPortOrAURL(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if _, err := exec.LookPath("/usr/bin/python3"); err != nil {
 		t.Skip(err)
 	}

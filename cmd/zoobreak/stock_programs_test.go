@@ -109,6 +109,7 @@ func TestAServiceFindsWhatDockerProvides(t *testing.T) {
 
 func TestASocketOfAnotherContainerIsRefusedByName(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -58,6 +58,7 @@ const impatientWorker = `services:
 
 func TestARestartPolicyDecidesWhatAnExitMeans(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

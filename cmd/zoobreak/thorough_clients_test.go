@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 func TestADeadlineRunsWhileAMinorityIsAwayForMinutes(t *testing.T) {
@@ -33,6 +35,7 @@ for i in itertools.count():
 }
 
 func TestAThoroughHuntPausesABriefHolder(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if !withKazoo(t) {
 		return
 	}

@@ -8,9 +8,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 func TestTransactionsOnPostgreSQL(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	zoobreak := inCluster(t, "transactions", "/usr/lib/postgresql/15/bin/postgres", "/usr/lib/python3/dist-packages/psycopg2")
 	if zoobreak == nil {
 		return

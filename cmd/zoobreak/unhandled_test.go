@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // assertUnhandled checks that a run without settings fails on exceptions that have the texts.
@@ -48,6 +50,7 @@ func TestAMainThreadThatOthersOutliveIsNamed(t *testing.T) {
 }
 
 func TestTheMainThreadsFailureIsToldFromALikeOneBelowIt(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	l := enterLibrary(t, []string{"/usr/bin/python3"})
 	if l == nil {
 		return

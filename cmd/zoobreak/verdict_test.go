@@ -17,6 +17,7 @@ func serverThat(script string) string {
 
 func TestAnExpectationHoldsForItsOwnFileOnly(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

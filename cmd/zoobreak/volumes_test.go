@@ -83,6 +83,7 @@ func TestALockAmongServersMustGetAHolder(t *testing.T) {
 
 func TestOnlyListedFaultsMustFireWithoutAConnection(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -102,6 +103,7 @@ func TestOnlyListedFaultsMustFireWithoutAConnection(t *testing.T) {
 
 func TestReportsOfAFileLockNameNoNode(t *testing.T) {
 	slowtest.EndToEnd(t)
+	slowtest.ShortSeeds(t)
 	if !netns.Enter(t) {
 		return
 	}

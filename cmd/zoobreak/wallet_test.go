@@ -8,9 +8,12 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 func TestTheWalletExample(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	zoobreak := inCluster(t, "../wallet", "/usr/lib/postgresql/15/bin/postgres", "/usr/lib/python3/dist-packages/psycopg2",
 		"/usr/lib/python3/dist-packages/gunicorn", "/usr/bin/curl")
 	if zoobreak == nil {

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 const builtInSet = "workload: {kind: set, redis: {add: SADD s $VALUE, read: SMEMBERS s}}\n"
@@ -60,6 +62,7 @@ func TestWrongBuiltInCallsNeitherPassNorFind(t *testing.T) {
 
 // The probe's program and the final read take turns on one host, and a killed client needs new sockets.
 func TestBuiltInCallsGoOnInLaterIncarnations(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	runFile := withRedis(t)
 	if runFile == nil {
 		return

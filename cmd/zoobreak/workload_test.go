@@ -50,6 +50,7 @@ func TestCommandLinesOfAWorkload(t *testing.T) {
 }
 
 func TestAKillOfADriverIsNoFinding(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	runFile := withRedis(t)
 	if runFile == nil {
 		return
@@ -162,7 +163,7 @@ func inCluster(t *testing.T, folder string, needs ...string) func(env string, ar
 	}
 	return func(env string, args ...string) result {
 		c := exec.Command(binary, args...)
-		c.Dir, c.Env = example(t, "clusters/"+folder), slowtest.ShortEnv(pathWithJDK(), "XDG_CACHE_HOME="+l.dir, env)
+		c.Dir, c.Env = example(t, "clusters/"+folder), slowtest.Env(t, pathWithJDK(), "XDG_CACHE_HOME="+l.dir, env)
 		return run(t, c)
 	}
 }
@@ -182,6 +183,7 @@ func TestTheExampleDrivers(t *testing.T) {
 }
 
 func TestEtcdCluster(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	zoobreak := inCluster(t, "etcd", "/usr/bin/etcd", "/usr/bin/etcdctl", "/usr/bin/python3")
 	if zoobreak == nil {
 		return
@@ -195,6 +197,7 @@ func TestEtcdCluster(t *testing.T) {
 }
 
 func TestSentinelCluster(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	zoobreak := inCluster(t, "sentinel", "/usr/bin/redis-server", "/usr/lib/python3/dist-packages/redis")
 	if zoobreak == nil {
 		return

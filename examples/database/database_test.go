@@ -6,6 +6,7 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -64,11 +65,13 @@ func deposits(fenced bool) func(p *zootest.Process) {
 }
 
 func TestNoDepositIsLost(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	zootest.Hunt(t, zootest.World{Clients: 2, Duration: 6 * time.Second}, deposits(true), zootest.Seeds(10),
 		zootest.Accept("program-stuck: waits in zk.(*Conn).request", "the client library waits half a minute for a server that died: see examples/go-zookeeper"))
 }
 
 // A database that does not look at tokens takes what somebody writes who has lost the lock, and does not know it.
 func TestWithoutTokens(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	zootest.Hunt(t, zootest.World{}, deposits(false), zootest.Expect("ME-effect: update lost with a live session"))
 }

@@ -10,12 +10,14 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
 // CreateProtectedEphemeralSequential is there to make one node however often the connection breaks. It looks for the node of its first try
 // at whatever server it gets to, which may not have heard of it yet.
 func TestAProtectedCreateMakesTwoNodes(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	once := zootest.Promise{ID: "CREATE-once", Quote: "A protected create makes one node, whatever becomes of its connection.", Class: outcome.Bug}
 	hunt(t, 3, func(p *zootest.Process) {
 		conn := connect(p)

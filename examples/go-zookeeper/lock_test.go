@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/zootest"
 )
@@ -57,6 +58,7 @@ func TestAFailedLockLeavesItsNode(t *testing.T) {
 // Lock says yes to who has no node: it takes the node of an earlier session for its own, and does not look whether it is still there when its turn
 // comes. That earlier session has to live on for a while: a leader that stood still says that it has expired, and the next leader does not.
 func TestALockWithoutANode(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	hunt(t, 3, func(p *zootest.Process) {
 		conn := connect(p)
 		defer conn.Close()
@@ -100,6 +102,7 @@ func marked(conn *zk.Conn, data string) (bool, error) {
 
 // The answer to Unlock is lost, and the node is gone: from then on Unlock fails for ever, and Lock says that one has the lock.
 func TestALockThatCannotBeUnlocked(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	ends := zootest.Promise{ID: "LOCK-wedged", Quote: "An Unlock that is tried again until it succeeds ends.", Class: outcome.Bug}
 	hunt(t, 1, func(p *zootest.Process) {
 		conn := connect(p)

@@ -9,6 +9,7 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -58,6 +59,7 @@ func TestAClientWaitsForADeadServer(t *testing.T) {
 // After an expiry the library forgets how much it has seen. That one then reads something older is what one would expect, and does not
 // happen: README.md says why.
 func TestNobodyGoesBackInTime(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	if testing.Short() {
 		t.Skip("a few runs refute nothing")
 	}

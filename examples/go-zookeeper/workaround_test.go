@@ -7,6 +7,7 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -63,6 +64,7 @@ func connectImpatiently(p *zootest.Process) (*zk.Conn, <-chan zk.Event) {
 }
 
 func TestALockWithWorkarounds(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	zootest.Hunt(t, world(3), func(p *zootest.Process) {
 		for ; p.Running(); time.Sleep(time.Second) {
 			conn, _ := connectImpatiently(p)
@@ -83,6 +85,7 @@ func TestALockWithWorkarounds(t *testing.T) {
 
 // The watcher reads its node again after every event of the connection, which avoids go-zookeeper/event-lost.
 func TestAWatcherWithWorkarounds(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	zootest.Hunt(t, world(2), func(p *zootest.Process) {
 		conn, states := connectImpatiently(p)
 		defer conn.Close()

@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/zootest"
 )
@@ -93,6 +94,7 @@ func forgotten(r *rand.Rand) []fault.Clause {
 }
 
 func TestNoTicketIsHandedOutTwice(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	zootest.Hunt(t, zootest.World{Clients: 4}, replicasAndCustomers(false), zootest.Judge(once()), zootest.Faults(forgotten), zootest.Seeds(20))
 }
 

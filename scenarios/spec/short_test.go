@@ -10,8 +10,6 @@ import (
 // shortSeeds leaves only the faults that a file states, or that every seed has.
 var shortSeeds = settings.Request{Entries: []settings.Entry{{Name: "without", Value: slowtest.DefaultModes, Source: settings.Variable}}}
 
-func init() { slowtest.ShortHunts() }
-
 func readShort(text []byte) (*scenarios.Scenario, *spec.File, error) {
 	return spec.ReadWith(text, shortSeeds)
 }

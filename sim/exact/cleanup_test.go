@@ -9,12 +9,14 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/exact"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
 func TestACleanupBelongsToItsIncarnation(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	runs := zootest.Promise{ID: "runs", Quote: "A cleanup runs.", Class: outcome.Bug}
 	kill := zootest.Faults(func(*rand.Rand) []fault.Clause {
 		return []fault.Clause{{Kind: fault.Kill, Who: fault.Client(1), At: clock.Span(time.Second), For: clock.Span(time.Second)}}

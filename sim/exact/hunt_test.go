@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -49,6 +50,7 @@ func byCalendar(p *zootest.Process) { issue(p, func() int64 { return time.Now().
 // A hunt finds the mistake that takes a death, or a wrong clock, and shrinks the plan to that one fault. In the
 // world of the other program each is clean.
 func TestHuntsWithKillsAndClocks(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	kills := zootest.World{Servers: 1, Clients: 1, Duration: 3 * time.Second, Kills: true}
 	clocks := zootest.World{Servers: 1, Clients: 1, Duration: 3 * time.Second, Clocks: true}
 	for name, c := range map[string]struct {
@@ -96,6 +98,7 @@ var issued int
 
 // The bug needs a rare seed and a new process. Reused workers would hide it.
 func TestAHuntFindsWhatPackageStateHides(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	needAllSeeds(t)
 	inScratchDir(t)
 	zootest.Hunt(t, zootest.World{Servers: 1, Clients: 1, Duration: time.Second}, func(p *zootest.Process) {
@@ -116,6 +119,7 @@ func TestAHuntFindsWhatPackageStateHides(t *testing.T) {
 // One seed fails, and only in a new process. It passes unaudited in a reused worker, because the carried-over
 // state shows only in later seeds. So the failure is found only if the hunt starts again.
 func TestAHuntRepeatsSeedsThatPassedUnaudited(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	needAllSeeds(t)
 	inScratchDir(t)
 	hidden, last := uint64(runtime.NumCPU()+18), uint64(runtime.NumCPU()+80)

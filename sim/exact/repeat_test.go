@@ -27,7 +27,6 @@ var repeats = flag.Int("exact.repeats", slowtest.Size(40, 200), "how often the n
 const digestOnly = "ZOOBREAK_TEST_DIGEST"
 
 func TestMain(m *testing.M) {
-	slowtest.ShortHunts()
 	if which := os.Getenv(seedsOnly); which != "" {
 		printSeeds(which)
 		return

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/zootest"
 )
@@ -109,6 +110,7 @@ func jobCluster(jobsFirst bool) zootest.Cluster {
 }
 
 func TestHeartbeatBehindABacklog(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	checker, seeds := zootest.Judge(beatsWhileWorking.Checker()), zootest.Seeds(24)
 	t.Run("naive", func(t *testing.T) {
 		zootest.HuntCluster(t, jobCluster(true), checker, zootest.Expect("worker-beats: seen by a program"))

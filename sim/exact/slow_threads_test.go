@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
@@ -37,6 +38,7 @@ func caller(careful bool) func(*zootest.Process) {
 }
 
 func TestOnlyASlowGoroutineIsOvertakenByAReply(t *testing.T) {
+	slowtest.ShortSeeds(t)
 	world, checker, seeds := zootest.World{Clients: 1}, zootest.Judge(findsRequest.Checker()), zootest.Seeds(10)
 	t.Run("naive", func(t *testing.T) {
 		zootest.Hunt(t, world, caller(false), checker, seeds, zootest.SlowThreads(), zootest.Expect("request-pending"))

@@ -14,7 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/zootest/zoorapid"
 )
 
-// The servers keep their promises under every plan. Only make test-long draws new plans on each run, so that
+// The servers keep their promises under every plan. Only make long draws new plans on each run, so that
 // a change is not blamed for an older bug.
 func TestServersUnderPlansOfRapid(t *testing.T) {
 	if seed := flag.Lookup("rapid.seed").Value; seed.String() == "0" && !slowtest.Long() {

@@ -13,10 +13,8 @@ func TestPythonProjectOfTheReleasePasses(t *testing.T) {
 	projectsPass(t, "python", "/usr/bin:"+os.Getenv("PATH")) // the system's Python has kazoo
 }
 
+// It needs the installed Maven artifact, so make compat leaves it to make java.
 func TestMavenProjectOfTheReleasePasses(t *testing.T) {
-	if os.Getenv("MAVEN_TESTS") == "" {
-		t.Skip("it needs the installed Maven artifact: run make java")
-	}
 	projectsPass(t, "java", os.Getenv("PATH"))
 }
 

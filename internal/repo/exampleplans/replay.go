@@ -33,7 +33,7 @@ func (r replayer) missing(e example) (all []string) {
 		all = append(all, "npm install in examples/"+e.dir)
 	}
 	if e.maven != "" && !r.withMaven {
-		all = append(all, "make example-plans ALL=1")
+		all = append(all, "the flag -maven")
 	}
 	if folder := filepath.Join(r.releases, e.release); e.release != "" && !ownfiles.Exists(folder) {
 		all = append(all, folder)

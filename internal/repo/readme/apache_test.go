@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
@@ -65,14 +66,17 @@ func TestTheReplaysOfTheFindingsPage(t *testing.T) {
 		return
 	}
 	const page = "docs/findings.md"
+	release := os.Getenv("RELEASE_395")
+	if release == "" {
+		t.Skip("RELEASE_395 names no folder with ZooKeeper 3.9.5")
+	}
 	x := openTutorial(t, page, hasApache+" && python3 -c 'import kazoo, pymysql' && which javac patroni && ls /usr/share/java/curator-recipes.jar /usr/lib/galera")
 	x.copyExamples("apache", "curator", "clusters")
 	x.env = []string{"HOME=" + t.TempDir()} // for the class-data archive, without which a JVM has another timing
 	commands := findingCommand.FindAllStringSubmatch(document(t, page), -1)
 	require.GreaterOrEqual(t, len(commands), 3)
 	for _, m := range commands {
-		if !strings.Contains(m[1], "--zookeeper DIR") { // the tests of cmd/zoobreak replay those, if they have that release
-			x.expect(m[1], 1, "FAIL  ")
-		}
+		out, code := x.sh(strings.Replace(m[1], " DIR", " '"+release+"'", 1))
+		assert.True(t, code == 1 && strings.Contains(out, "FAIL  "), "%s: exit code %d\n%s", m[1], code, out)
 	}
 }

@@ -66,7 +66,7 @@ func (j job) step(t *testing.T, checkout, tmp string, env ...string) (string, er
 	}
 	c := exec.Command("bash", "-e", "-c", script)
 	c.Dir = checkout
-	c.Env = append(moduleEnv(), "GITHUB_ACTIONS=true", "GITHUB_WORKSPACE="+checkout, "GITHUB_STEP_SUMMARY="+filepath.Join(tmp, "summary.md"))
+	c.Env = append(moduleEnv(t), "GITHUB_ACTIONS=true", "GITHUB_WORKSPACE="+checkout, "GITHUB_STEP_SUMMARY="+filepath.Join(tmp, "summary.md"))
 	for name, value := range own {
 		c.Env = append(c.Env, name+"="+strings.ReplaceAll(value, "${{ runner.temp }}", tmp))
 	}
@@ -118,7 +118,7 @@ func checkout(t *testing.T) (dir string) {
 
 // On a pull request a failure is an annotation, a summary, a report and a plan.
 func TestThePullRequestWorkflow(t *testing.T) {
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	long(t)
 	dir, tmp := checkout(t), t.TempDir()
 	out, err := jobsOf(t, "github-pull-request.yml")["test"].step(t, dir, tmp)
@@ -170,7 +170,7 @@ func TestTheMatrixWorkflow(t *testing.T) {
 
 // GitLab gets the output of go test through gotestsum, which is not fetched here.
 func TestTheGitLabJob(t *testing.T) {
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	long(t)
 	j := jobsOf(t, "gitlab.yml")["coordination"]
 	require.Len(t, j.Script, 1)

@@ -18,9 +18,9 @@ import (
 func TestTheFirstCommandOfTheREADME(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
-	const goRun = "go run ./cmd/zoobreak"
+	const built = "make bin/zoobreak && bin/zoobreak" // make test has built it
 	dir := t.TempDir()
-	args := strings.Fields(strings.TrimPrefix(commandOf(t, "README.md", goRun), goRun))
+	args := strings.Fields(strings.TrimPrefix(commandOf(t, "README.md", built), built))
 	out, code := call(t, append(args, "--out", filepath.Join(dir, "zoobreak-out"))...)
 	require.Equal(t, 1, code, out)
 	shown := regexp.MustCompile("(?s)```text\n(.*?)  To reproduce: .*? replay (\\S+)").FindStringSubmatch(document(t, "README.md"))

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/testkit/built"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
@@ -17,7 +18,6 @@ import (
 var zoobreak string
 
 func TestMain(m *testing.M) {
-	slowtest.ShortHunts()
 	if os.Getenv(asCurl) != "" {
 		if err := curl(os.Args[1:]); err != nil {
 			fmt.Fprintln(os.Stderr, err)
@@ -25,38 +25,30 @@ func TestMain(m *testing.M) {
 		}
 		os.Exit(0)
 	}
-	os.Exit(run(m))
+	os.Exit(built.Run(m, func(command string) { zoobreak = command }))
 }
 
-// builtEnv names the program for a test that runs again in a namespace, which would otherwise link it again.
-const builtEnv = "README_TESTS_BINARY"
+// shortSeedsInCI is for a test of commands that strong seeds make too slow for CI. make long runs them as they are printed.
+func shortSeedsInCI(t *testing.T) {
+	if !slowtest.Long() {
+		slowtest.ShortSeeds(t)
+	}
+}
 
-func run(m *testing.M) int {
-	if zoobreak = os.Getenv(builtEnv); zoobreak != "" {
-		return m.Run()
+// parallelWithShortSeedsInCI is t.Parallel for such a test.
+func parallelWithShortSeedsInCI(t *testing.T) {
+	if slowtest.Long() {
+		t.Parallel()
+	} else {
+		slowtest.ParallelWithShortSeeds(t)
 	}
-	dir, err := os.MkdirTemp("", "readme")
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		return 1
-	}
-	defer os.RemoveAll(dir)
-	zoobreak = filepath.Join(dir, "zoobreak")
-	os.Setenv(builtEnv, zoobreak)
-	c := exec.Command("go", "build", "-o", zoobreak, "./cmd/zoobreak")
-	c.Dir = root
-	if out, err := c.CombinedOutput(); err != nil {
-		fmt.Fprintf(os.Stderr, "readme: zoobreak does not build: %v\n%s", err, out)
-		return 1
-	}
-	return m.Run()
 }
 
 // call runs the program in a directory of its own, and returns its output and exit code.
 func call(t *testing.T, args ...string) (out string, code int) {
 	t.Helper()
 	c := exec.Command(zoobreak, args...)
-	c.Dir = t.TempDir()
+	c.Dir, c.Env = t.TempDir(), slowtest.Env(t, os.Environ()...)
 	b, err := c.CombinedOutput()
 	if _, exited := err.(*exec.ExitError); !exited {
 		require.NoError(t, err)

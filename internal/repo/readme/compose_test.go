@@ -16,7 +16,7 @@ import (
 
 func TestFromAComposeFileToAFinding(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}

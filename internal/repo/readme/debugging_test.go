@@ -54,7 +54,7 @@ func TestTheGoCommandsOfTheDebuggingPage(t *testing.T) {
 	sh := func(script string) string {
 		c := exec.Command("sh", "-ec", script)
 		// The flags of make test would leave out the symbols that a debugger needs.
-		c.Dir, c.Env = dir, append(moduleEnv(), "GOFLAGS=", "GOBIN="+bin, "PATH="+bin+":"+os.Getenv("PATH"))
+		c.Dir, c.Env = dir, append(moduleEnv(t), "GOFLAGS=", "GOBIN="+bin, "PATH="+bin+":"+os.Getenv("PATH"))
 		out, _ := c.CombinedOutput() // the test under the debugger fails
 		return string(out)
 	}

@@ -21,7 +21,6 @@ func TestTheServiceOfTheREADME(t *testing.T) {
 	}
 	const page = "docs/deploys.md"
 	x := openTutorial(t, page, "redis-server --version && python3 -c 'import kazoo, redis'")
-	x.useDefaults()
 	example := strings.TrimPrefix(commandOf(t, "README.md", "cd "), "cd ")
 	for _, name := range []string{"billing_v1.py", "billing_v2.py", "billing_v2_fixed.py", "check.py", "service.yaml"} {
 		x.write(name, document(t, example+"/"+name))

@@ -24,12 +24,10 @@ func TestTheWorkflowOfFrameworksFollowsTheREADME(t *testing.T) {
 }
 
 func TestThePrintedFixesPassInTierB(t *testing.T) {
-	if !*tierB {
-		t.Skip("it builds for tier B: make readme-exact")
-	}
+	slowtest.LongOnly(t, "it hunts in tier B with no setting")
 	passes := func(t *testing.T, dir string) {
 		c := exec.Command(zoobreak, "test", "--tier", "B", "-v", "-vet=off")
-		c.Dir, c.Env = dir, append(moduleEnv(), slowtest.TrueDefaults...)
+		c.Dir, c.Env = dir, moduleEnv(t)
 		out, err := c.CombinedOutput()
 		require.NoError(t, err, "%s", out)
 		require.Contains(t, string(out), "100 seeds passed")

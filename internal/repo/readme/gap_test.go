@@ -23,7 +23,7 @@ func TestTheGapBetweenLookingAndWatching(t *testing.T) {
 	text := document(t, "internal/repo/readme/testdata/gap.md")
 	block := goBlock(t, text, gap)
 	dir := moduleOf(t, block)
-	out, err := inModule(dir, "test", "-count=1", "-v")
+	out, err := inModule(t, dir, "test", "-count=1", "-v")
 	require.Error(t, err, out)
 	require.Regexp(t, `(?s)program-stuck \[bug\].*lock_test\.go:17 .* to [0-4] faults? and .* replayed [1-9]\d* of \d+`, out)
 	require.Regexp(t, `(?s)acquires lock.*releases lock.*deletes? /lock.*sends exists /lock`, out)
@@ -39,7 +39,7 @@ func TestTheGapBetweenLookingAndWatching(t *testing.T) {
 	said, err := export.CombinedOutput()
 	require.NoError(t, err, string(said))
 	t.Run("exported", func(t *testing.T) {
-		out, err := inModule(handed, "test", "-count=10", "-failfast") // in tier A a plan nearly always runs alike
+		out, err := inModule(t, handed, "test", "-count=10", "-failfast") // in tier A a plan nearly always runs alike
 		require.Error(t, err, out)
 		require.Contains(t, out, "program-stuck [bug]")
 	})
@@ -48,10 +48,10 @@ func TestTheGapBetweenLookingAndWatching(t *testing.T) {
 	requirePasses(t, dir)
 }
 
-// requirePasses runs the test of a module: its saved plans, and in make test-long all its seeds.
+// requirePasses runs the test of a module: its saved plans, and in make long all its seeds.
 func requirePasses(t *testing.T, dir string) {
 	t.Helper()
-	out, err := inModule(dir, append([]string{"test", "-count=1"}, slowtest.Size([]string{"-zoobreak.seeds=1..20"}, nil)...)...)
+	out, err := inModule(t, dir, append([]string{"test", "-count=1"}, slowtest.Size([]string{"-zoobreak.seeds=1..20"}, nil)...)...)
 	require.NoError(t, err, out)
 }
 

@@ -22,26 +22,26 @@ func requireFailsAndPassesAsProcesses(t *testing.T, dir, shown string, fix func(
 	slowtest.EndToEnd(t)
 	realproc.Need(t)
 	hunt := []string{"test", "-count=1", "-v", "-zoobreak.processes", "-zoobreak.no-neighbors"}
-	out, err := inModule(dir, hunt...)
+	out, err := inModule(t, dir, hunt...)
 	require.Error(t, err, out)
 	require.NotEmpty(t, placeOfFailure.FindString(shown))
 	require.Equal(t, placeOfFailure.FindString(shown), placeOfFailure.FindString(out), out)
 	require.Contains(t, out, "deterministic, replayed")
 
 	fix()
-	out, err = inModule(dir, append(hunt, "-zoobreak.seeds=1..10")...)
+	out, err = inModule(t, dir, append(hunt, "-zoobreak.seeds=1..10")...)
 	require.NoError(t, err, out)
 	require.Regexp(t, `10 seeds passed(?s:.*)each client was a process`, out)
 }
 
 func TestGoTestOfALockAsProcesses(t *testing.T) {
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
 	requireFailsAndPassesAsProcesses(t, dir, blocksOf(t, "README.md", "text")[1], func() { fixTheLock(t, dir) })
 }
 
 func TestTheTutorialAsProcesses(t *testing.T) {
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	const page = "docs/tutorial.md"
 	code, diffs := blocksOf(t, page, "go"), blocksOf(t, page, "diff")
 	service, test := code[0], patched(t, code[1]+"\n"+code[2], diffs[0])

@@ -1,7 +1,6 @@
 package readme
 
 import (
-	flags "flag"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -20,19 +19,19 @@ func TestGoTestOfALock(t *testing.T) {
 	t.Parallel()
 	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
 	if testing.Short() {
-		out, err := inModule(dir, "vet", "./...")
+		out, err := inModule(t, dir, "vet", "./...")
 		require.NoError(t, err, out)
 		return
 	}
 	slowtest.EndToEnd(t)
-	out, err := withDefaults(dir, "test", "-count=1")
+	out, err := inModule(t, dir, "test", "-count=1")
 	require.Error(t, err, "the lock of the page held:\n%s", out)
 	requireShown(t, blocksOf(t, "README.md", "text")[1], out)
 	command := reproduce.FindStringSubmatch(out)
 	require.NotNil(t, command, "no command to reproduce:\n%s", out)
 	replay := []string{"test", "-count=1", "-run", command[1], "-zoobreak.plan=" + command[2]}
 	for range replays {
-		if out, err = withDefaults(dir, replay...); err != nil {
+		if out, err = inModule(t, dir, replay...); err != nil {
 			break
 		}
 	}
@@ -40,12 +39,16 @@ func TestGoTestOfALock(t *testing.T) {
 	failure(t, out)
 
 	fixTheLock(t, dir)
-	out, err = withDefaults(dir, "test", "-count=1")
+	out, err = inModule(t, dir, "test", "-count=1")
 	require.NoError(t, err, out)
 }
 
 func fixTheLock(t *testing.T, dir string) {
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(fixedLock(t)), 0o666))
+}
+
+func TestTheBenchmarkHasTheFixedLock(t *testing.T) {
+	require.Equal(t, fixedLock(t), document(t, "bench/loop/testdata/fixed/lock_test.go"))
 }
 
 func fixedLock(t *testing.T) string {
@@ -56,18 +59,14 @@ func fixedLock(t *testing.T) string {
 	return fixed
 }
 
-var tierB = flags.Bool("soak.exact", false, "run the test of README.md in tier B as well")
-
 // In tier B it breaks the lock, too, and a replay is the very same run. With the fix it passes.
 func TestGoTestOfALockInTierB(t *testing.T) {
 	t.Parallel()
-	if !*tierB {
-		t.Skip("it takes most of a minute: make readme-exact")
-	}
+	slowtest.LongOnly(t, "it hunts in tier B with no setting")
 	dir := moduleOf(t, goBlock(t, document(t, "README.md"), hunted))
 	run := func(args ...string) ([]byte, error) {
 		c := exec.Command(zoobreak, append([]string{"test", "--tier", "B", "-v", "-vet=off"}, args...)...)
-		c.Dir, c.Env = dir, append(moduleEnv(), slowtest.TrueDefaults...)
+		c.Dir, c.Env = dir, moduleEnv(t)
 		return c.CombinedOutput()
 	}
 	exactly := func(args ...string) string {
@@ -99,20 +98,20 @@ func TestOrdinaryTest(t *testing.T) {
 	long(t)
 	block := goBlock(t, document(t, "docs/reference/test-server.md"), ordinary)
 	dir := moduleOf(t, block)
-	out, err := inModule(dir, "test", "-count=1", "-v")
+	out, err := inModule(t, dir, "test", "-count=1", "-v")
 	require.NoError(t, err, out)
 	require.Contains(t, out, "--- PASS: TestTheLockOutlivesALostReply")
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "lock_test.go"), []byte(strings.Replace(block, `"/lock/*", 1`, `"/lock/*", 2`, 1)), 0o666))
-	out, err = inModule(dir, "test", "-count=1")
+	out, err = inModule(t, dir, "test", "-count=1")
 	require.Error(t, err, out)
 	require.Contains(t, out, "zooserver: lose-reply create /lock/* nth 2: never fired (1 matched)")
 }
 
 // The program of docs/reference/built-in-client.md is served, and gets its lock.
 func TestProgramOfOurs(t *testing.T) {
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	long(t)
-	out, err := inModule(moduleOf(t, goBlock(t, document(t, "docs/reference/built-in-client.md"), ours)), "test", "-count=1", "-v")
+	out, err := inModule(t, moduleOf(t, goBlock(t, document(t, "docs/reference/built-in-client.md"), ours)), "test", "-count=1", "-v")
 	require.NoError(t, err, out)
 	require.Regexp(t, `send this token with every protected write: 0x\w+`, out)
 }
@@ -190,20 +189,13 @@ func version(t *testing.T, of string) string {
 
 // moduleEnv is the environment for the go command in such a module. It keeps the caller's GOFLAGS, with which
 // make test turns off go vet: that would analyze every dependency again.
-func moduleEnv() []string {
-	return append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" -mod=mod", "GOWORK=off")
+func moduleEnv(t *testing.T) []string {
+	return append(slowtest.Env(t, os.Environ()...), "GOFLAGS="+os.Getenv("GOFLAGS")+" -mod=mod", "GOWORK=off")
 }
 
-func inModule(dir string, args ...string) (string, error) { return goWith(moduleEnv(), dir, args...) }
-
-// withDefaults is inModule with the faults that a user gets with no setting.
-func withDefaults(dir string, args ...string) (string, error) {
-	return goWith(append(moduleEnv(), slowtest.TrueDefaults...), dir, args...)
-}
-
-func goWith(env []string, dir string, args ...string) (string, error) {
+func inModule(t *testing.T, dir string, args ...string) (string, error) {
 	c := exec.Command("go", args...)
-	c.Dir, c.Env = dir, env
+	c.Dir, c.Env = dir, moduleEnv(t)
 	out, err := c.CombinedOutput()
 	return string(out), err
 }

@@ -44,7 +44,7 @@ const (
 
 func TestEachPackageHuntsWithoutGo(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	for _, p := range []struct{ format, needs, tool, before, bin, file string }{
 		{"archive", "true", "tar", "", "zoobreak_1.2.3-rc.4_linux_amd64", "zoobreak_1.2.3-rc.4_linux_amd64.tar.gz"},
 		{"wheel", hasWheelTools, "pip", inNewVenv, "venv/bin", "zoobreak-1.2.3rc4-py3-none-manylinux_2_17_x86_64.musllinux_1_1_x86_64.whl"},

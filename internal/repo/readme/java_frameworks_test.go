@@ -11,6 +11,7 @@ import (
 )
 
 func TestMavenGivesExistingTestsTheirNativeVerdicts(t *testing.T) {
+	shortSeedsInCI(t)
 	const folder = "internal/repo/readme/testdata/frameworks"
 	x := mavenProjectOf(t, document(t, folder+"/pom.xml"))
 	if x == nil {
@@ -40,6 +41,7 @@ func projectWithOneFramework(t *testing.T, name string) *tutorial {
 }
 
 func TestMavenRunsJUnit4Alone(t *testing.T) {
+	shortSeedsInCI(t)
 	x := projectWithOneFramework(t, "only-junit4")
 	if x == nil {
 		return
@@ -54,6 +56,7 @@ func TestMavenRunsJUnit4Alone(t *testing.T) {
 }
 
 func TestMavenRunsTestNgAlone(t *testing.T) {
+	shortSeedsInCI(t)
 	x := projectWithOneFramework(t, "only-testng")
 	if x == nil {
 		return

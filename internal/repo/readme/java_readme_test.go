@@ -22,7 +22,6 @@ func TestMavenRunsTheREADME(t *testing.T) {
 	dependency := strings.Join(strings.Fields(blocksOf(t, page, "xml")[0]), "")
 	require.Contains(t, blocksOf(t, javaTutorial, "xml")[0], dependency)
 
-	x.useDefaults()
 	test := blocksOf(t, page, "java")[0]
 	x.write(file, test)
 	out, exit := x.sh(commandOf(t, page, "mvn test"))

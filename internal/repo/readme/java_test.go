@@ -28,9 +28,7 @@ func mavenProject(t *testing.T) *tutorial {
 // mavenProjectOf returns a project with a POM, or nil if the test has run in a namespace and must return.
 // Maven fetches what it needs before that, with a test that runs no hunt.
 func mavenProjectOf(t *testing.T, pom string) *tutorial {
-	if os.Getenv("MAVEN_TESTS") == "" {
-		t.Skip("it needs the installed Maven artifact: run make java")
-	}
+	slowtest.EndToEnd(t)
 	x := openTutorial(t, javaTutorial, "true")
 	for _, tool := range []string{"javac", "mvn"} { // those that have installed the library; Debian's are older than the pages need
 		path, err := exec.LookPath(tool)
@@ -79,7 +77,6 @@ func TestMavenRunsTheJavaTutorial(t *testing.T) {
 		return
 	}
 	require.Contains(t, document(t, "Makefile"), strings.Replace(commandOf(t, javaTutorial, "mvn -f"), "mvn", "mvn -B", 1))
-	x.useDefaults()
 	code := blocksOf(t, javaTutorial, "java")
 	service, test := code[0], code[1]
 	x.write("src/main/java/Tasks.java", service)
@@ -129,6 +126,7 @@ const recovery = `    void start() throws Exception {
 `
 
 func TestMavenRunsEachKindOfTest(t *testing.T) {
+	shortSeedsInCI(t)
 	x := mavenProject(t)
 	if x == nil {
 		return
@@ -167,9 +165,7 @@ func TestMavenRunsASeedOfKafka(t *testing.T) {
 }
 
 func TestMavenPackagesTheArtifact(t *testing.T) {
-	if os.Getenv("MAVEN_TESTS") == "" {
-		t.Skip("it needs the installed Maven artifact: run make java")
-	}
+	slowtest.EndToEnd(t)
 	x := openTutorial(t, "docs/install.md", "mvn --version")
 	out, err := x.dist("FORMATS=maven", "BINARY=/bin/true")
 	require.NoError(t, err, out)
@@ -208,7 +204,7 @@ const scenarioHunt = `public class T {
 
 func TestTheCopiedJavaFileTakesAScenarioFile(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}

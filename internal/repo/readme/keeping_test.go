@@ -74,7 +74,7 @@ func withWheel(t *testing.T) *tutorial {
 
 func TestKeepingATestWithoutAFramework(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -87,7 +87,7 @@ func TestKeepingATestWithoutAFramework(t *testing.T) {
 
 func TestKeepingATestWithPytest(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -148,7 +148,7 @@ func TestThePytestPlugin(t *testing.T) {
 // Both helpers must print what zoobreak accepts, and the same lines.
 func TestTheHelpersOfPythonAndJava(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}

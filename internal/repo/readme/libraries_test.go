@@ -16,7 +16,7 @@ func TestTheModelOfTheManualFindsALostUpdate(t *testing.T) {
 	const marker = "<!-- internal/repo/readme runs this model -->\n```go\n"
 	text := document(t, "docs/go-libraries.md")
 	dir := moduleOf(t, goBlock(t, text, marker))
-	out, err := inModule(dir, "test", "-count=1")
+	out, err := inModule(t, dir, "test", "-count=1")
 	require.Error(t, err, out)
 	require.Contains(t, out, `model-linearizable [bug]: {"add":`)
 

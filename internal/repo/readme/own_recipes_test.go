@@ -29,7 +29,7 @@ func TestTheRecipesPageShowsTheCodeOfTheBenchmark(t *testing.T) {
 
 // The tests of the module bench run the correct forms.
 func TestTheMistakesOfTheRecipesPage(t *testing.T) {
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	slowtest.EndToEnd(t)
 	binary := filepath.Join(t.TempDir(), "coord.test")
 	out, err := exec.Command("go", "test", "-C", filepath.Join(root, "bench"), "-c", "-o", binary, "./recipes/coord").CombinedOutput()
@@ -41,7 +41,7 @@ func TestTheMistakesOfTheRecipesPage(t *testing.T) {
 	for _, s := range sections {
 		recipe, mistake, headline := s[1], s[2], s[3]
 		test := exec.Command(binary, "-test.run=(?i)^Test"+recipe+"$", "-zoobreak.shrink=0")
-		test.Dir, test.Env = t.TempDir(), append(os.Environ(), "MISTAKE="+mistake)
+		test.Dir, test.Env = t.TempDir(), append(slowtest.Env(t, os.Environ()...), "MISTAKE="+mistake)
 		out, err := test.CombinedOutput()
 		assert.Error(t, err, mistake)
 		assert.Contains(t, string(out), headline)

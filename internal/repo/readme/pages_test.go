@@ -43,7 +43,7 @@ func TestTheCommandsOfTheFaultsPage(t *testing.T) {
 
 func TestTheLockFileOfTheChecksPage(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -56,7 +56,7 @@ func TestTheLockFileOfTheChecksPage(t *testing.T) {
 
 func TestTheCommandsOfThePlansAndReportsPages(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	x := &tutorial{t: t, dir: t.TempDir()}
 	for _, prefix := range []string{"zoobreak hunt", "zoobreak replay"} {
 		x.expect(commandOf(t, "docs/plans.md", prefix), 1, "rule ME-effect")
@@ -83,7 +83,7 @@ func TestTheExampleOfTheTransactionsPage(t *testing.T) {
 
 func TestTheDriverOfTheWorkloadsPage(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -97,7 +97,7 @@ func TestTheDriverOfTheWorkloadsPage(t *testing.T) {
 
 func TestTheBuiltInCallsOfEtcd(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -169,7 +169,7 @@ func TestTheServersOfTheServePage(t *testing.T) {
 
 func TestReplayingALineOfALog(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	x := &tutorial{t: t, dir: t.TempDir()}
 	out, _ := x.sh("zoobreak hunt naive-b13 --seeds 1..20 -v")
 	line := regexp.MustCompile(`zb1:\S+`).FindString(out)

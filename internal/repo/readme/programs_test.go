@@ -62,13 +62,10 @@ func (x *tutorial) write(name, content string) {
 func (x *tutorial) sh(line string) (out string, code int) {
 	c := exec.Command("sh", "-c", line)
 	path := slices.Concat([]string{filepath.Dir(zoobreak)}, x.tools, []string{cmp.Or(os.Getenv(pathEnv), "/usr/bin:/bin")})
-	c.Dir, c.Env = x.dir, append(slowtest.ShortEnv("PATH="+strings.Join(path, ":")), x.env...)
+	c.Dir, c.Env = x.dir, append(slowtest.Env(x.t, "PATH="+strings.Join(path, ":")), x.env...)
 	b, _ := c.CombinedOutput() // the code says how it ended
 	return string(b), c.ProcessState.ExitCode()
 }
-
-// useDefaults gives the later commands the faults that a user gets with no setting.
-func (x *tutorial) useDefaults() { x.env = append(x.env, slowtest.TrueDefaults...) }
 
 func (x *tutorial) expect(line string, code int, text string) {
 	x.t.Helper()
@@ -79,7 +76,7 @@ func (x *tutorial) expect(line string, code int, text string) {
 
 func TestFromAProgramToAFinding(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -113,7 +110,6 @@ func TestASystemOfPrograms(t *testing.T) {
 	}
 	const page = "docs/systems.md"
 	x := openTutorial(t, page, "redis-server --version")
-	x.useDefaults()
 	x.write("redis.yaml", redisFile(t))
 	x.expect(commandOf(t, page, "zoobreak run"), 0, "Ready to accept connections")
 	x.expect(x.commands[0], 1, "SET-lost")

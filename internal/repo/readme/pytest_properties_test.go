@@ -48,7 +48,7 @@ class TestWorker:
 
 func TestThePropertiesOfThePageInPython(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -21,7 +21,6 @@ func TestPytestRunsTheREADME(t *testing.T) {
 	const page, file = "README.md", "test_service.py"
 	require.Equal(t, commandOf(t, "docs/install.md", "pip install ./"), commandOf(t, page, "pip install ./"))
 	x := openTutorial(t, page, "python3 -c 'import kazoo, pytest'")
-	x.useDefaults()
 	x.copyIn(pythonPackage) // TestPipInstallsFromTheClone installs it
 	pytest := "python3 -m " + commandOf(t, page, "pytest") + " -p zoobreak.pytest_plugin " + file
 

@@ -50,7 +50,7 @@ func TestPipInstallsFromTheClone(t *testing.T) {
 
 func TestTheClientOfTheReference(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -38,7 +38,7 @@ def test_clients(): pass
 
 func TestPytestTakesAScenarioFile(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}
@@ -55,7 +55,7 @@ func TestPytestTakesAScenarioFile(t *testing.T) {
 
 func TestScenariosShareAFolderOfPlans(t *testing.T) {
 	slowtest.EndToEnd(t)
-	t.Parallel()
+	parallelWithShortSeedsInCI(t)
 	if !netns.Enter(t) {
 		return
 	}

@@ -7,20 +7,20 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 // The server of docs/go-servers.md loses a line, and passes with the fix that the page shows.
 func TestYourServerInTierB(t *testing.T) {
-	if !*tierB {
-		t.Skip("it builds for tier B: make readme-exact")
-	}
+	slowtest.LongOnly(t, "it hunts in tier B with no setting")
 	const server, test = "<!-- internal/repo/readme runs this as main.go -->\n```go\n", "<!-- internal/repo/readme runs this as main_test.go -->\n```go\n"
 	text := document(t, "docs/go-servers.md")
 	dir := moduleOf(t, goBlock(t, text, test))
 	hunt := func(main string) (string, error) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "main.go"), []byte(main), 0o666))
 		c := exec.Command(zoobreak, "test", "--tier", "B", "-count=1", "-vet=off")
-		c.Dir, c.Env = dir, append(os.Environ(), "GOFLAGS=-mod=mod", "GOWORK=off")
+		c.Dir, c.Env = dir, moduleEnv(t)
 		out, err := c.CombinedOutput()
 		return string(out), err
 	}

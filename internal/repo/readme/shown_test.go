@@ -16,7 +16,7 @@ import (
 // runBy names, for each page, the test that runs the commands with a prefix.
 var runBy = map[string][]struct{ prefix, test string }{
 	"README.md": {
-		{"go run ./cmd/zoobreak hunt naive", "TestTheFirstCommandOfTheREADME"}, {"make test", "TestCIRunsTheTestCommandOfTheREADME"},
+		{"make bin/zoobreak && bin/zoobreak hunt naive", "TestTheFirstCommandOfTheREADME"}, {"make test", "TestCIRunsTheTestCommandOfTheREADME"},
 		{"go mod", "TestAddingZoobreakFromAClone"}, {"go test", "TestGoTestOfALock"},
 		{"pip install ./", "TestPytestRunsTheREADME"}, {"pytest", "TestPytestRunsTheREADME"},
 		{"go install", "TestAddingZoobreakFromAClone"}, {"cd examples/deploy", "TestTheServiceOfTheREADME"}, {"zoobreak hunt", "TestTheServiceOfTheREADME"},
@@ -102,6 +102,6 @@ func sources(t *testing.T, pattern string) (all string) {
 
 func TestCIRunsTheTestCommandOfTheREADME(t *testing.T) {
 	t.Parallel()
-	target := regexp.MustCompile(`(?m)^    make (\w+)`).FindStringSubmatch(document(t, "README.md"))[1]
-	require.Regexp(t, `(?m)^lane `+target+` `, document(t, ".ci/run"))
+	target := regexp.MustCompile(`(?m)^    make (\w+) `).FindStringSubmatch(document(t, "README.md"))[1]
+	require.Regexp(t, `(?m)^  \[plain\]='`+target+`'$`, document(t, ".ci/run"))
 }

@@ -24,7 +24,7 @@ func TestTheTutorial(t *testing.T) {
 		t.Helper()
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "tasks.go"), []byte(service), 0o666))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, "tasks_test.go"), []byte(test), 0o666))
-		out, err := withDefaults(dir, strings.Fields(command)[1:]...)
+		out, err := inModule(t, dir, strings.Fields(command)[1:]...)
 		require.Equal(t, passes, err == nil, "%s\n%s", command, out)
 		return out
 	}

@@ -18,7 +18,7 @@ func TestTheWatcherThatMissesAChange(t *testing.T) {
 	slowtest.LongOnly(t, "it hunts and shrinks in a module of its own")
 	text := document(t, "docs/go-test.md")
 	dir := moduleOf(t, goBlock(t, text, watcher))
-	out, err := inModule(dir, "test", "-count=1")
+	out, err := inModule(t, dir, "test", "-count=1")
 	require.Error(t, err, out)
 	require.Regexp(t, `(?s)view-converges \[bug\].*sees /config as.*sets /config to.*servers expire.*getData /config with a watch`, out)
 

@@ -17,6 +17,7 @@ var testingAllowed = []struct{ Path, Reason string }{
 	{"sim/host/gotest", "it watches the test of a worker"},
 	{"zootest", "its functions take a *testing.T"},
 	{"internal/testkit/testimage", "its functions take a testing.TB, and only tests import it"},
+	{"internal/testkit/built", "its function takes a *testing.M, and only tests import it"},
 	{"internal/testkit/netns", "its function takes a *testing.T, and only tests import it"},
 	{"internal/testkit/realproc", "its functions take a testing.TB, and only tests import it"},
 	{"zooserver", "its functions take a *testing.T"},

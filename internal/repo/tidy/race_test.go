@@ -59,7 +59,9 @@ var unraced = map[string]string{
 	"sim/host/trap/program":                         "it starts no goroutine",
 	"internal/testkit/testimage":                    "it starts no goroutine",
 	"internal/testkit/realproc":                     "it starts no goroutine",
-	"internal/repo/skips":                           "it starts the go command",
+	"internal/repo/long":                            "it starts no goroutine",
+	"internal/testkit/built":                        "it starts the go command",
+	"internal/repo/suite":                           "it starts the go command",
 	"internal/repo/verdicts":                        "it starts one process at a time",
 	"internal/repo/pins":                            "each of its guests has one goroutine",
 	"internal/testkit/netns":                        "it starts no goroutine",
@@ -72,7 +74,7 @@ var unraced = map[string]string{
 	"cmd/zoobreak/internal/usertest":                "it starts the go command",
 	"scenarios/spec":                                "it reads a file, and is done",
 	"hunt/zoo":                                      "it hunts by hunt",
-	"sim/exact":                                     "its programs are built with another runtime: make repeat-race",
+	"sim/exact":                                     "its programs are built with another runtime, and raced by the row repeat-race of make long",
 	"sim/exact/overlay":                             "it starts the go command",
 }
 

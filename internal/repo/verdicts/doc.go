@@ -6,6 +6,9 @@
 //
 // No hunt sets how strict its verdict is, and each has one of three results: a pass, a finding or no verdict.
 //
+// Half of the new programs have no setting, and so get all the seeds and faults of a default test. The others get one short
+// seed, and the faults that they ask for.
+//
 // Half of the new programs have routine work, which can also fall silent. A silence that only some runs can show happens in every run
 // of a longer hunt.
 //

@@ -42,8 +42,26 @@ func (f *frontEnd) drawProgram(number int) program {
 		if *allWithRoutine || f.onlyRoutine || number >= 100 && number%2 == 0 {
 			addRoutine(t, &p)
 		}
+		if hasNoSetting(number) {
+			p.dropSettings()
+		}
+		p.SharesNothing = f.asProcesses || p.NoSetting && f.isPlainGo
 		return p
 	}).Example(number)
+}
+
+// firstNewProgram is above the numbers of all programs that the tests name, which keep their settings.
+const firstNewProgram = 1_000_000_000
+
+// hasNoSetting is true of half of the new programs, with and without routine work.
+func hasNoSetting(number int) bool { return number >= firstNewProgram && number/2%2 == 0 }
+
+// dropSettings also drops what rests on one: a puppet can count on staying only if no run has a quiet end.
+func (p *program) dropSettings() {
+	p.NoSetting, p.With, p.LongestOutage, p.Stays = true, nil, 0, false
+	if p.Work == Admitted {
+		p.Work = Register
+	}
 }
 
 func (f *frontEnd) drawScript(t *rapid.T) Script {
@@ -104,7 +122,7 @@ func canCommit(s Script, k Kind) bool {
 	case Hang:
 		return s.Ending != Killed
 	case TwoHolders: // a puppet cannot know whether the other holder still lives
-		return s.Clients > 1 && !s.Has("kills")
+		return s.Clients > 1 && !s.Has("kills") && !s.NoSetting
 	}
 	return true
 }

@@ -15,10 +15,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 var (
-	binaries  = flag.String("binaries", "", "keep the command and the Go puppets in this `directory`, and use those that are there")
+	binaries  = flag.String("binaries", "", "keep the Go puppets in this `directory`, and use those that are there")
 	libraries = flag.String("libraries", "../../../cmd/zoobreak/packages", "the `directory` of the libraries for Python and Java")
 )
 
@@ -30,6 +31,8 @@ type frontEnd struct {
 	faults           []string
 	clients, servers []int
 	onlyRoutine      bool
+	asProcesses      bool // its Go puppets ask for a process each
+	isPlainGo        bool // its Go puppets may get one unasked
 	hasExitCodes     bool // that tell a finding from no verdict
 	// prepare puts the puppet into a project, and returns the command that hunts each of the programs.
 	prepare func(t *testing.T, project string, programs []program) func(program) []string
@@ -46,15 +49,14 @@ func inGo(tier string, faults []string) *frontEnd {
 		endings: []Ending{Early, Closes, Closes, LeavesOpen, Lingers},
 		kinds:   []Kind{Assertion, Assertion, Crash, Mistake, Hang, Invariant, Condition, TwoHolders},
 		faults:  faults, clients: []int{1, 2, 2, mostClients}, servers: []int{1, 3, 3, 3, 3, 5},
+		isPlainGo: tier == "A",
 		prepare: func(t *testing.T, _ string, _ []program) func(program) []string {
 			tool := "go"
 			if tier == "B" {
-				tool = zoobreak(t)
+				tool = zoobreak
 			}
 			puppet := build(t, "puppet-"+tier, "./testdata/go", tool, "test", "-c")
-			return func(p program) []string {
-				return []string{puppet, "-test.v", "-zoobreak.workers=1", "-zoobreak.shrink=0", "-zoobreak.seeds=" + p.seeds()}
-			}
+			return func(program) []string { return []string{puppet, "-test.v"} }
 		},
 	}
 }
@@ -63,10 +65,10 @@ func inGo(tier string, faults []string) *frontEnd {
 func goAsProcesses() *frontEnd {
 	f := inGo("A", allFaults)
 	f.kinds = slices.DeleteFunc(f.kinds, func(k Kind) bool { return k == TwoHolders })
+	f.asProcesses = true
 	prepare := f.prepare
 	f.prepare = func(t *testing.T, project string, programs []program) func(program) []string {
 		realproc.Need(t)
-		t.Setenv("PUPPET_PROCESSES", "1")
 		return prepare(t, project, programs)
 	}
 	return f
@@ -88,9 +90,21 @@ func (p program) seeds() string {
 	return fmt.Sprintf("%d..%d", p.seed, p.seed+p.moreSeeds)
 }
 
+// settings returns the variables that make a hunt short, which every front end reads.
+func (p program) settings() []string {
+	if p.NoSetting {
+		return nil
+	}
+	without := slowtest.DefaultModes
+	if p.Stays {
+		without = "quietend," + without
+	}
+	return []string{"ZOOBREAK_SEEDS=" + p.seeds(), "ZOOBREAK_WITHOUT=" + without, "ZOOBREAK_SHRINK=0", "ZOOBREAK_NO_NEIGHBORS=1", "ZOOBREAK_WORKERS=1"}
+}
+
 // flags returns those of zoobreak hunt.
 func (p program) flags() []string {
-	flags := []string{"--shrink=0", "--env=PUPPET", "--env=PUPPET_TRUTH"}
+	flags := []string{"--env=PUPPET", "--env=PUPPET_TRUTH"}
 	for _, fault := range p.With {
 		flags = append(flags, "--with="+fault)
 	}
@@ -117,7 +131,7 @@ func preparePython(t *testing.T, project string) {
 func prepareCommand(t *testing.T, project string, _ []program) func(program) []string {
 	preparePython(t, project)
 	return func(p program) []string {
-		words := []string{"zoobreak", "hunt", "--workers=1", "--seeds=" + p.seeds(), fmt.Sprint("--clients=", p.Clients), fmt.Sprint("--finish=", p.Ending == Early)}
+		words := []string{"zoobreak", "hunt", fmt.Sprint("--clients=", p.Clients), fmt.Sprint("--finish=", p.Ending == Early)}
 		if p.Invariant { // without --plans the command decides by other code, and accepts nothing
 			words = append(words, "--plans=zoobreak-plans", "--checker="+python, "--checker=puppet.py", "--checker=check")
 		}
@@ -128,9 +142,8 @@ func prepareCommand(t *testing.T, project string, _ []program) func(program) []s
 func preparePytest(t *testing.T, project string, _ []program) func(program) []string {
 	preparePython(t, project)
 	t.Setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
-	return func(p program) []string {
-		return offline(python, "-m", "pytest", "-p", "zoobreak.pytest_plugin", "-p", "no:cacheprovider",
-			"--zoobreak-workers=1", "--zoobreak-seeds="+p.seeds(), "test_puppet.py")
+	return func(program) []string {
+		return offline(python, "-m", "pytest", "-p", "zoobreak.pytest_plugin", "-p", "no:cacheprovider", "test_puppet.py")
 	}
 }
 
@@ -155,7 +168,7 @@ func prepareJUnit(t *testing.T, project string, programs []program) func(program
 		source = fmt.Appendf(source, javaTest, p.number, base, p.Clients, strings.Join(p.flags(), `", "`))
 	}
 	junit := compileJava(t, project, source, "testdata/Puppet.java")
-	return func(p program) []string { return junit(fmt.Sprint("Test", p.number), "-Dzoobreak.seeds="+p.seeds()) }
+	return func(p program) []string { return junit(fmt.Sprint("Test", p.number)) }
 }
 
 // compileJava compiles some tests with the library, and returns the command that runs one of their classes.
@@ -177,7 +190,7 @@ func compileJava(t *testing.T, project string, source []byte, others ...string) 
 	run(t, slices.Concat([]string{"javac", "-J-XX:TieredStopAtLevel=1", "-cp", classPath, "-d", classes, tests}, others, library)...)
 	run(t, "cp", "-r", filepath.Join(*libraries, "java/src/main/resources/META-INF"), classes)
 	return func(class string, options ...string) []string {
-		return slices.Concat(offline("java", "-XX:TieredStopAtLevel=1", "-cp", classPath, "-Dzoobreak.workers=1"), options,
+		return slices.Concat(offline("java", "-XX:TieredStopAtLevel=1", "-cp", classPath), options,
 			[]string{"org.junit.platform.console.ConsoleLauncher", "--disable-banner", "--details=none", "--fail-if-no-tests", "-c", class})
 	}
 }
@@ -194,11 +207,7 @@ func need(t *testing.T, what string, command ...string) {
 	if exec.Command(command[0], command[1:]...).Run() != nil {
 		t.Skip("this needs a network namespace, " + what)
 	}
-	t.Setenv("PATH", filepath.Dir(zoobreak(t))+":"+os.Getenv("PATH"))
-}
-
-func zoobreak(t *testing.T) string {
-	return build(t, "zoobreak", "../../../cmd/zoobreak", "go", "build")
+	t.Setenv("PATH", filepath.Dir(zoobreak)+":"+os.Getenv("PATH"))
 }
 
 func build(t *testing.T, name, source string, tool ...string) string {

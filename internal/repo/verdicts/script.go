@@ -25,6 +25,11 @@ type Script struct {
 	Refuses  bool // it serves a steady load for a second, and logs an error for each such request after its next failure
 	Stays    bool // it works until all are told to stop, because it never gives up, and no run has a quiet end
 
+	// NoSetting says that the test chooses neither its seeds, nor its faults, nor how its clients run.
+	NoSetting bool
+	// SharesNothing says that puppets in Go may be processes, and so must not use zootest.Shared.
+	SharesNothing bool
+
 	Misdeeds []Misdeed
 }
 

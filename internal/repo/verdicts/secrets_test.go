@@ -41,6 +41,7 @@ var (
 var plantedVariables = []string{
 	"DB_PASSWORD=Zq7variable9Xk", "DATABASE=db://app:Zq7url9Xk@db/x", "SENT=Zq7sent9Xk",
 	"ZOOBREAK_SEEDS=1", "ZOOBREAK_SHRINK=0", "ZOOBREAK_NO_NEIGHBORS=1", "ZOOBREAK_WORKERS=1", "PYTHONDONTWRITEBYTECODE=1",
+	"ZOOBREAK_WITHOUT=" + slowtest.DefaultModes,
 }
 
 // output has the console of a command and the files that it wrote, each also unpacked, by name.

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -53,6 +54,23 @@ func newWitness(t *testing.T) witness {
 	_, err = syscall.InotifyAddWatch(fd, dir, syscall.IN_OPEN)
 	require.NoError(t, err)
 	return witness{dir, fd}
+}
+
+// during returns the events that are reported while a function runs. A default hunt has more than the kernel's queue holds.
+func (w witness) during(t *testing.T, hunt func()) (events truth) {
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		hunt()
+	}()
+	for tick := time.Tick(100 * time.Millisecond); ; {
+		select {
+		case <-tick:
+			events = append(events, w.take(t)...)
+		case <-ended:
+			return append(events, w.take(t)...)
+		}
+	}
 }
 
 // take returns the events since its last call.

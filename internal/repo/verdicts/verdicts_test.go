@@ -18,33 +18,38 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/internal/testkit/built"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
 var (
-	many     = flag.Bool("many", false, "hunt many new programs")
+	fresh    = flag.Int("new", 0, "hunt this `many` new programs in each front end, half of them with no setting")
 	chosen   = flag.String("programs", "", "hunt the programs with these `numbers`, such as 7,20..29")
 	variants = flag.Int("variants", 3, "how many hunts of each program have misdeeds")
 	showAll  = flag.Bool("show", false, "log the output of the right verdicts too")
 )
 
+// zoobreak is the file of the command.
+var zoobreak string
+
 func TestMain(m *testing.M) {
-	slowtest.ShortHunts()
 	flag.Parse()
+	var scratch string
 	if *binaries == "" {
 		dir, err := os.MkdirTemp("", "verdicts")
 		if err != nil {
 			panic(err)
 		}
-		defer os.RemoveAll(dir)
-		*binaries = dir
+		scratch, *binaries = dir, dir
 	}
-	m.Run()
+	code := built.Run(m, func(command string) { zoobreak = command })
+	os.RemoveAll(scratch)
+	os.Exit(code)
 }
 
 func TestVerdictsInTierA(t *testing.T) {
 	slowtest.LongOnly(t, "its runs can differ from one time to the next")
-	inGo("A", tierAFaults).check(t, numbers(t, "1..8", 200))
+	inGo("A", tierAFaults).check(t, numbers(t, "1..8"))
 }
 
 func TestVerdictsInTierB(t *testing.T) {
@@ -59,12 +64,12 @@ func TestVerdictsInTierB(t *testing.T) {
 		quitsAtItsOwnTimeout, failsWhenAPeerLeaves, keepsALostChild, hangsAfterAStaggeredStart, isKilledAsItQuits,
 		quitsAfterAPause, panicsOnlyInTheBaseline, quitsWhileSlow,
 	}, ",")
-	inGo("B", allFaults).check(t, numbers(t, usual, 800))
+	inGo("B", allFaults).check(t, numbers(t, usual))
 }
 
 func TestVerdictsOfGoProcesses(t *testing.T) {
 	slowtest.EndToEnd(t)
-	goAsProcesses().check(t, numbers(t, "1..3", 100))
+	goAsProcesses().check(t, numbers(t, "1..3"))
 }
 
 func TestVerdictsOfTheCommand(t *testing.T) {
@@ -72,28 +77,28 @@ func TestVerdictsOfTheCommand(t *testing.T) {
 	const failsLikeItsThread, endsBeforeItsFault, leavesWithAGoodbye = "206209713", "235941719", "567260987"
 	f := withProcesses(prepareCommand, Killed, ExitCode)
 	f.hasExitCodes = true
-	f.check(t, numbers(t, "1,"+failsLikeItsThread+","+endsBeforeItsFault+","+leavesWithAGoodbye, 40))
+	f.check(t, numbers(t, "1,"+failsLikeItsThread+","+endsBeforeItsFault+","+leavesWithAGoodbye))
 }
 
 func TestVerdictsInPytest(t *testing.T) {
 	slowtest.EndToEnd(t)
 	const crashesAfterItsPeerGaveUp, failsBeforeItConnects = "997207977", "197364385"
-	withProcesses(preparePytest, Killed).check(t, numbers(t, "2,"+crashesAfterItsPeerGaveUp+","+failsBeforeItConnects, 40))
+	withProcesses(preparePytest, Killed).check(t, numbers(t, "2,"+crashesAfterItsPeerGaveUp+","+failsBeforeItConnects))
 }
 
 func TestVerdictsInJUnit(t *testing.T) {
 	slowtest.LongOnly(t, "it compiles the library, and trains a class-data archive")
-	withProcesses(prepareJUnit).check(t, numbers(t, "3", 20))
+	withProcesses(prepareJUnit).check(t, numbers(t, "3"))
 }
 
-// numbers returns those of the programs to hunt: the usual ones, a count of new ones, or the chosen ones.
-func numbers(t *testing.T, usual string, count int) (all []int) {
+// numbers returns those of the programs to hunt: the usual ones, new ones, or the chosen ones.
+func numbers(t *testing.T, usual string) (all []int) {
 	list := usual
 	if *chosen != "" {
 		list = *chosen
-	} else if *many {
-		first := rand.IntN(1e9)
-		list = fmt.Sprintf("%d..%d", first, first+count-1)
+	} else if *fresh > 0 {
+		first := firstNewProgram + rand.IntN(firstNewProgram)
+		list = fmt.Sprintf("%d..%d", first, first+*fresh-1)
 	}
 	t.Log("programs", list)
 	for span := range strings.SplitSeq(list, ",") {
@@ -117,6 +122,7 @@ type project struct {
 	hunts, committed, passedAnyway, withoutVerdict, wrong int
 	certain                                               map[Kind]int // the hunts with a certain misdeed, by their first
 	cpu                                                   time.Duration
+	huntsWithNoSetting, wrongWithNoSetting                int
 }
 
 func (f *frontEnd) newProject(t *testing.T, programs []program) *project {
@@ -145,6 +151,7 @@ func (f *frontEnd) checkVariants(t *testing.T, numbers []int, variants int) {
 	}
 	t.Logf("%d of %d verdicts are wrong; %d hunts had a certain misdeed, and %d of those passed; %d had no verdict; %.0f CPU s",
 		site.wrong, site.hunts, site.committed, site.passedAnyway, site.withoutVerdict, site.cpu.Seconds())
+	t.Logf("with no setting, %d of %d verdicts are wrong", site.wrongWithNoSetting, site.huntsWithNoSetting)
 	t.Log("certain misdeeds:", site.certain)
 	require.Positive(t, site.committed, "no puppet has committed its misdeed")
 }
@@ -152,6 +159,9 @@ func (f *frontEnd) checkVariants(t *testing.T, numbers []int, variants int) {
 func (site *project) check(t *testing.T, p program) hunt {
 	h := site.hunt(t, p)
 	site.hunts++
+	if p.NoSetting {
+		site.huntsWithNoSetting++
+	}
 	if h.result() == noVerdict {
 		site.withoutVerdict++
 	}
@@ -169,6 +179,9 @@ func (site *project) check(t *testing.T, p program) hunt {
 	details := fmt.Sprintf("%+v\ntruth: %v\n%s", p, h.truth, h.output)
 	if broken := h.brokenLaw(); broken != "" {
 		site.wrong++
+		if p.NoSetting {
+			site.wrongWithNoSetting++
+		}
 		repeat := fmt.Sprintf("make verdicts VERDICTS='-run %s -programs %d -variants %d -routine=%t'", t.Name(), p.number, *variants, *allWithRoutine)
 		t.Errorf("broken law: %s\nrepeat: %s\n%s", broken, repeat, details)
 	} else if *showAll {
@@ -188,12 +201,11 @@ func (site *project) hunt(t *testing.T, p program) hunt {
 	words := site.command(p)
 	c := exec.CommandContext(ctx, words[0], words[1:]...)
 	c.Dir = site.dir
-	c.Env = append(c.Environ(), "PUPPET="+string(script), "PUPPET_TRUTH="+site.witness.dir, "ZOOBREAK_NO_NEIGHBORS=1")
-	if p.Stays {
-		c.Env = append(c.Env, "ZOOBREAK_WITHOUT=quietend,"+slowtest.DefaultModes)
-	}
-	output, err := c.CombinedOutput()
+	c.Env = append(c.Environ(), "PUPPET="+string(script), "PUPPET_TRUTH="+site.witness.dir)
+	c.Env = append(c.Env, p.settings()...)
+	var output []byte
+	events := site.witness.during(t, func() { output, err = c.CombinedOutput() })
 	require.NotNil(t, c.ProcessState, "%v", err)
 	site.cpu += c.ProcessState.UserTime() + c.ProcessState.SystemTime()
-	return hunt{program: p, code: c.ProcessState.ExitCode(), hasExitCodes: site.hasExitCodes, output: string(output), truth: site.witness.take(t)}
+	return hunt{program: p, code: c.ProcessState.ExitCode(), hasExitCodes: site.hasExitCodes, output: string(output), truth: events}
 }

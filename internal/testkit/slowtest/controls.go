@@ -7,11 +7,11 @@ import (
 	"testing"
 )
 
-// controlSeeds is how many seeds a control runs in make test-long.
+// controlSeeds is how many seeds a control runs in make long.
 const controlSeeds = 300
 
 // Controls chooses the seeds for the hunts of correct programs in a test that is not parallel, unless a flag or a variable
-// has. They are the first few, so that a commit has one verdict in CI. In make test-long they are new ones, which it prints.
+// has. They are the first few, so that a commit has one verdict in CI. In make long they are new ones, which it prints.
 func Controls(t testing.TB, few int) {
 	t.Helper()
 	for _, name := range []string{"zoobreak.seed", "zoobreak.seeds", "zoobreak.for"} {

@@ -1,8 +1,8 @@
-// Package slowtest sizes tests for go test -short, make test and make test-long.
+// Package slowtest sizes tests for go test -short and for the three suites: make test, CI and make long.
 //
-// Owns: which tests each of them skips, whether a test runs few cases or all, and whether its hunts have strong seeds.
+// Owns: which tests each of them skips, whether a test runs few cases or all, and how a test leaves out strong seeds.
 //
-// Does not own: which tests the race detector runs; the Makefile lists those.
+// Does not own: which job of CI runs a test; the Makefile decides that.
 //
 // May import: nothing of this module.
 //

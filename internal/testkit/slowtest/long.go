@@ -7,30 +7,28 @@ import (
 	"testing"
 )
 
-// Long reports whether tests run at full size, as in make test-long. It reads the environment and not a
+// Long reports whether tests run at full size, as in make long. It reads the environment and not a
 // flag, so that it also holds in package initializers and in the processes that a test starts.
 func Long() bool { return os.Getenv("LONG_TESTS") != "" }
 
-// LongOnly skips a test, or the rest of one, outside make test-long. It is for tests that take many
+// LongOnly skips a test, or the rest of one, outside make long. It is for tests that take many
 // seconds and rarely fail.
 func LongOnly(t testing.TB, reason string) {
 	t.Helper()
 	if !Long() {
-		t.Skipf("it is a long test: run make test-long, or set LONG_TESTS=1\n%s", reason) // skips are counted by their first line
+		t.Skipf("it is a long test: run make long, or set LONG_TESTS=1\n%s", reason) // skips are counted by their first line
 	}
 }
 
-// Rebuilds skips a test that compiles zoobreak in a second configuration, such as tier B, except in
-// make test-rebuilds and make test-long. CI runs these tests once, before the other steps that need tier B.
+// Rebuilds marks an end-to-end test that compiles zoobreak again, for tier B. The Makefile finds these calls: make test leaves
+// such tests to make tier-b.
 func Rebuilds(t testing.TB) {
 	t.Helper()
-	if !Long() && os.Getenv("REBUILD_TESTS") == "" {
-		t.Skip("it compiles zoobreak again: run make test-rebuilds, or set REBUILD_TESTS=1")
-	}
+	EndToEnd(t)
 }
 
 // EndToEnd skips a test that drives a browser, Java, a user's module or a whole hunt, unless E2E_TESTS is set, as in CI,
-// or in make test-long. Such a test takes seconds, and the tests of its parts nearly always fail first.
+// or in make long. Such a test takes seconds, and the tests of its parts nearly always fail first.
 func EndToEnd(t testing.TB) {
 	t.Helper()
 	if !thorough() {
@@ -48,7 +46,7 @@ func Sample(few, many int) int {
 	return few
 }
 
-// Size returns full in make test-long, and quick otherwise.
+// Size returns full in make long, and quick otherwise.
 func Size[T any](quick, full T) T {
 	if Long() {
 		return full
@@ -56,7 +54,7 @@ func Size[T any](quick, full T) T {
 	return quick
 }
 
-// RapidChecks limits rapid.Check to quick cases for one test, except in make test-long or if -rapid.checks
+// RapidChecks limits rapid.Check to quick cases for one test, except in make long or if -rapid.checks
 // is given. The limit is a global flag, so the test must not be parallel.
 func RapidChecks(t testing.TB, quick int) {
 	t.Helper()

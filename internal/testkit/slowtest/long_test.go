@@ -39,7 +39,7 @@ func TestLongTestsRunAtFullSize(t *testing.T) {
 }
 
 func TestEndToEndTestsRunOnRequest(t *testing.T) {
-	for variable, want := range map[string]bool{"SLOW_TESTS": false, "E2E_TESTS": true, "LONG_TESTS": true} {
+	for variable, want := range map[string]bool{"OTHER_TESTS": false, "E2E_TESTS": true, "LONG_TESTS": true} {
 		ran := false
 		t.Run(variable, func(t *testing.T) {
 			t.Setenv("E2E_TESTS", "")

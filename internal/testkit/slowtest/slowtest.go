@@ -1,16 +1,13 @@
 package slowtest
 
-import (
-	"os"
-	"testing"
-)
+import "testing"
 
-// Mark is for a test that takes a third of a second or more: it waits for the real clock, starts a
-// browser or the go command, or runs many plans. It is skipped under -short, unless SLOW_TESTS is set: make race
-// asks for -short only to get few seeds, and these are the tests that have goroutines.
+// Mark is for a test that takes a third of a second or more: it waits for the real clock, starts a browser or the go command,
+// or runs many plans. It is skipped under -short, except with the race detector: make race asks for -short only to get few
+// seeds, and these are the tests that have goroutines.
 func Mark(t testing.TB) {
 	t.Helper()
-	if testing.Short() && os.Getenv("SLOW_TESTS") == "" {
-		t.Skip("too slow for -short without SLOW_TESTS=1")
+	if testing.Short() && !detectsRaces {
+		t.Skip("too slow for -short")
 	}
 }

@@ -2,7 +2,7 @@
 //
 // Owns: reading the verbose output of a test binary.
 //
-// Does not own: counting skips (internal/repo/skips).
+// Does not own: counting skips (internal/repo/suite).
 //
 // May import: nothing of this project.
 //

@@ -17,11 +17,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/internal/testkit/netns"
+	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 
-// goSuiteEnv has the pattern of the tests to run, such as "." or "^os.TestFifo". It is a variable because the test runs itself again.
+// goSuiteEnv can have a pattern of the tests to run, such as "^os.TestFifo". It is a variable because the test runs itself again.
 const goSuiteEnv = "GO_SUITE"
 
 var goPackages = []string{"os", "os/exec", "os/signal", "net", "syscall", "time", "sync"}
@@ -38,9 +39,7 @@ var goTestEnv = []string{"PATH=/usr/bin:/bin", "HOME=/nonexistent", "LANG=C.UTF-
 // TestGoSuite runs the local toolchain's tests of the packages that use the kernel most. Each that passes on Linux runs again,
 // alone on a simulated host.
 func TestGoSuite(t *testing.T) {
-	if os.Getenv(goSuiteEnv) == "" {
-		t.Skip("it takes minutes: run make go-suite")
-	}
+	slowtest.LongOnly(t, "it takes minutes")
 	if !netns.Enter(t) {
 		return
 	}

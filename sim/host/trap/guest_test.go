@@ -89,17 +89,25 @@ func clockGuest([]string) {
 }
 
 // threadsGuest prints the order in which real threads get a turn.
+// threadsGuest leaves the order of its lines to the kernel's scheduler. Go's runtime would fix most of it: it starts one thread
+// after the other, and package os lets one write at a time. So all threads wait in the kernel for one event, and write directly.
 func threadsGuest([]string) {
-	runtime.GOMAXPROCS(4)
+	const threads = 4
+	runtime.GOMAXPROCS(threads + 1)
+	var gate [2]int
+	check(syscall.Pipe(gate[:]))
 	var wg sync.WaitGroup
-	for i := range 4 {
+	for i := range threads {
 		wg.Go(func() {
 			runtime.LockOSThread()
+			must(syscall.Read(gate[0], make([]byte, 1)))
 			for range 5 {
-				fmt.Println(i)
+				must(syscall.Write(syscall.Stdout, fmt.Appendln(nil, i)))
 			}
 		})
 	}
+	time.Sleep(time.Second)
+	check(syscall.Close(gate[1]))
 	wg.Wait()
 }
 

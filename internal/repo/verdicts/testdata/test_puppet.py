@@ -12,7 +12,7 @@ OPTIONS = {
     "longest_outage": SCRIPT["LongestOutage"] and f"{SCRIPT['LongestOutage']}s",
     "accept": ["allowed"] * SCRIPT["AcceptsInvariant"] + ["ME-belief [limitation]"] * (SCRIPT["Work"] == "lock"),
 }
-pytestmark = pytest.mark.zoobreak(shrink=0, env={"PUPPET": None, "PUPPET_TRUTH": None}, **{k: v for k, v in OPTIONS.items() if v})
+pytestmark = pytest.mark.zoobreak(env={"PUPPET": None, "PUPPET_TRUTH": None}, **{k: v for k, v in OPTIONS.items() if v})
 
 if SCRIPT["Invariant"]:
     allowed = properties.always(puppet.allowed)

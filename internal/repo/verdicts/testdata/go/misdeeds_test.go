@@ -13,12 +13,12 @@ import (
 
 var truthDir = os.Getenv("PUPPET_TRUTH")
 
-// asProcesses says that each puppet has a process of its own. A killed one then never runs again, and none has a fallback.
-var asProcesses = os.Getenv("PUPPET_PROCESSES") != ""
+// sharesNothing is that of the script. A killed puppet then never runs again, and none has a fallback.
+var sharesNothing bool
 
 // shared is zootest.Shared, or else has the values of this process.
 func shared[T any](p *zootest.Process, own *T) *T {
-	if asProcesses {
+	if sharesNothing {
 		return own
 	}
 	return zootest.Shared[T](p)

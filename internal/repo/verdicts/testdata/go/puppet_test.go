@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"os"
+	"strconv"
 	"testing"
 	"time"
 
@@ -19,6 +20,7 @@ func TestPuppet(t *testing.T) {
 	if err := json.Unmarshal([]byte(os.Getenv("PUPPET")), &s); err != nil {
 		t.Fatal(err)
 	}
+	sharesNothing = s.SharesNothing
 	world := zootest.World{
 		Servers: s.Servers, Clients: s.Clients, Moves: s.Has("moves"), DataLoss: s.Has("data-loss"),
 		Pauses: s.Has("pauses"), Kills: s.Has("kills"), Clocks: s.Has("clocks"), Slowness: s.Has("slowness"),
@@ -36,9 +38,9 @@ func options(s verdicts.Script) (all []zootest.Option) {
 			all = append(all, o)
 		}
 	}
-	add(asProcesses, zootest.Setting("processes", "true"))
-	add(!asProcesses, zootest.Setting("processes", "false")) // the witness would also see the first runs, which are never reported
-	add(asProcesses, zootest.Accept("variable-not-shared", "only a puppet itself reads its lives"))
+	// Without this setting, the witness also sees the first runs, which are never reported. One seed could not make up for that.
+	add(!s.NoSetting, zootest.Setting("processes", strconv.FormatBool(s.SharesNothing)))
+	add(s.SharesNothing, zootest.Accept("variable-not-shared", "only a puppet itself reads its lives"))
 	add(s.Has("thorough"), zootest.Thorough())
 	add(s.Has("threads"), zootest.SlowThreads())
 	add(s.LongestOutage > 0, zootest.LongestOutage(seconds(s.LongestOutage)))

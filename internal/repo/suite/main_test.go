@@ -12,7 +12,7 @@ import (
 
 func goTest(expectFile string, args ...string) (string, error) {
 	var out strings.Builder
-	err := run(&out, expectFile, append([]string{"go", "test", "-json", "-vet=off"}, args...))
+	err := run(&out, expectFile, append([]string{"-vet=off"}, args...))
 	return out.String(), err
 }
 
@@ -20,6 +20,8 @@ func TestSkipsAreCountedByReason(t *testing.T) {
 	out, err := goTest("", "-run=Passes|Skips", "./testdata/sample")
 	require.NoError(t, err)
 	assert.Regexp(t, `^ok  \t\S+/sample\t\S+
+
+CPU s: \d+ in all, of which \d+ were sampled in tests
 
 tests and subtests: 2 passed, 0 failed, 3 skipped
     2 skipped: it needs Redis
@@ -30,7 +32,7 @@ $`, out)
 func TestOnlyAnUnexpectedSkipFails(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "skips.txt")
 	require.NoError(t, os.WriteFile(file, []byte("# a comment\n\nit needs Redis\n"), 0o666))
-	_, err := goTest(file, "-run=Skips$", "./testdata/sample")
+	_, err := goTest(file, "-run=Passes|Skips$", "./testdata/sample")
 	require.NoError(t, err)
 	_, err = goTest(file, "-run=Passes|Skips", "./testdata/sample")
 	require.ErrorContains(t, err, "sample.TestSkipsSilently was skipped")
@@ -54,4 +56,17 @@ func TestOtherLinesAndUnfinishedPackagesAreShown(t *testing.T) {
 	const input = "a warning\n" + `{"Action": "output", "Package": "p", "Test": "T", "Output": "so far\n"}`
 	require.NoError(t, newPrinter(&out).read(strings.NewReader(input)))
 	assert.Equal(t, "a warning\nso far\nFAIL\tp\t[did not end]\n", out.String())
+}
+
+func TestARunWithoutAPassFails(t *testing.T) {
+	_, err := goTest("", "-run=Renamed", "./testdata/sample")
+	require.ErrorContains(t, err, "no test has passed")
+}
+
+func TestASecondPassComesFromTheCache(t *testing.T) {
+	_, err := goTest("", "-run=Passes", "./testdata/sample")
+	require.NoError(t, err)
+	out, err := goTest("", "-run=Passes", "./testdata/sample")
+	require.NoError(t, err)
+	assert.Contains(t, out, "(cached)")
 }

@@ -21,6 +21,7 @@ type printer struct {
 	out     io.Writer
 	running map[string]*packageOutput
 	tally   tally
+	meter   *meter
 }
 
 // packageOutput is what a package has printed so far.
@@ -30,7 +31,7 @@ type packageOutput struct {
 }
 
 func newPrinter(out io.Writer) *printer {
-	return &printer{out: out, running: map[string]*packageOutput{}, tally: tally{skipped: map[string][]string{}}}
+	return &printer{out: out, running: map[string]*packageOutput{}, tally: tally{skipped: map[string][]string{}}, meter: newMeter()}
 }
 
 // read prints lines that are no events as they are.
@@ -65,6 +66,7 @@ func (p *printer) take(e event) {
 		p.running[e.Package] = pkg
 	}
 	if e.Test != "" {
+		p.meter.take(e)
 		p.takeOfTest(pkg, e)
 		return
 	}
