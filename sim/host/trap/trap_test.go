@@ -41,8 +41,8 @@ func TestShell(t *testing.T) {
 		{"the output is not /dev/null", `echo x | grep x`, "x"},
 		{"two pipes are two files", `echo a | { echo b | cmp -s /dev/fd/3 -; echo $?; } 3<&0`, "1"},
 		{"two special files are two files", `[ /proc/self/fd -ef /proc/self/task ] || echo two`, "two"},
-		{"the times of a link", `cd /tmp; ln -s nowhere l; cp -a l m && readlink m`, "nowhere"},
-		{"a link as the directory", `cd /tmp; mkdir -p a/b; ln -s a/b l; cd -P l; cd -P ..; pwd -P`, "/tmp/a"},
+		{"the times of a link", `cd $(mktemp -d); ln -s nowhere l; cp -a l m && readlink m`, "nowhere"},
+		{"a link as the directory", `cd $(mktemp -d); mkdir -p a/b; ln -s a/b l; cd -P l; cd -P ..; basename $(pwd -P)`, "a"},
 		{"a line without an end", `printf last`, "last"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
