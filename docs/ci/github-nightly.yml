@@ -22,13 +22,13 @@ jobs:
     env:
       ZOOBREAK_FOR: 20m # for each test: with more than two, lower it so that all fit into the timeouts
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
           cache: false
       # Keeps Go's and zoobreak's builds, and the class-data archives of JVMs.
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         id: cache
         with:
           path: |
@@ -44,17 +44,17 @@ jobs:
       - run: go tool zoobreak test -count=1 -timeout 50m ./...
         env:
           ZOOBREAK_OUT: ${{ runner.temp }}/zoobreak
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: plans-${{ matrix.machine }}
           path: "**/testdata/zoobreak/*.json"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: reports-${{ matrix.machine }}
           path: ${{ runner.temp }}/zoobreak
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: always()
         with:
           path: |
@@ -69,18 +69,18 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
       - name: Clone zoobreak
         run: git clone "$CLONE" ../zoobreak
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: plans-*
           merge-multiple: true
       - run: go tool zoobreak plans ./...
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: plans

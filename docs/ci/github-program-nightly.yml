@@ -23,9 +23,9 @@ jobs:
     env:
       SHARD: ${{ matrix.shard }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       # Keeps the class-data archives of JVMs, which can cost as much as a short hunt.
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         id: cache
         with:
           path: |
@@ -46,11 +46,11 @@ jobs:
           read -ra target <<<"$TARGET"
           zoobreak hunt --seeds "$SEEDS" --shard "$SHARD/4" --out "shards/$SHARD" --result "shards/$SHARD.json" "${target[@]}" ||
             [ -e "shards/$SHARD.json" ]
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: shard-${{ matrix.shard }}
           path: shards
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: always()
         with:
           path: |
@@ -68,13 +68,13 @@ jobs:
           mkdir -p "$RUNNER_TEMP/zoobreak"
           curl -fsSL "$ARCHIVE" | tar -xz --strip-components=1 -C "$RUNNER_TEMP/zoobreak"
           echo "$RUNNER_TEMP/zoobreak" >>"$GITHUB_PATH"
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: shard-*
           path: shards
           merge-multiple: true
       - run: zoobreak merge shards/*.json
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: report

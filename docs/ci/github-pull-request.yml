@@ -15,13 +15,13 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30 # with an empty cache, the first minutes are for compiling
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
           cache: false
       # Keeps Go's and zoobreak's builds, and the class-data archives of JVMs.
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v6
         id: cache
         with:
           path: |
@@ -38,14 +38,14 @@ jobs:
         env:
           ZOOBREAK_TIER: B
           ZOOBREAK_OUT: ${{ runner.temp }}/zoobreak
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: zoobreak
           path: |
             ${{ runner.temp }}/zoobreak
             **/testdata/zoobreak/*.json
-      - uses: actions/cache/save@v4
+      - uses: actions/cache/save@v6
         if: always()
         with:
           path: |
