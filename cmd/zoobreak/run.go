@@ -83,7 +83,7 @@ Try a program with --no-faults first: it shows what the program prints, with vir
 				return usage("--output shows what real processes print, and %s has none; replay --trace shows the lines of other guests", s.Name)
 			}
 			q.Keep |= trial.Output.If(f.output || f.noFaults && !c.Flags().Changed("output"))
-			return runOne(c, s, q, f, withPrograms(inTier(again, s.Tier()), s, nil))
+			return runOne(c, s, q, f, inTier(again, s.Tier()))
 		},
 	}
 	c.Flags().TextVar(&seed, "seed", scenarios.Seed{}, "the `seed` that draws the plan; 42@1500:7 runs seed 42 up to event 1500, then seed 7")
@@ -117,6 +117,7 @@ func loadPlan(path string) (*scenarios.Plan, *hunt.Saved, error) {
 // processTier is the tier of a scenario whose guests are real processes.
 const processTier = "process"
 
+// runOne adds the programs to the command that repeats the run only afterwards, because the run can reveal secrets in them.
 func runOne(c *cobra.Command, s *scenarios.Scenario, q trial.Trial, f runFlags, again cmdline.Command) error {
 	pool, err := newPool(1)
 	if err != nil {
@@ -141,6 +142,7 @@ func runOne(c *cobra.Command, s *scenarios.Scenario, q trial.Trial, f runFlags, 
 	if err != nil {
 		return internal(err)
 	}
+	again = withPrograms(again, s, o)
 	if f.out != "" {
 		if err := keepRun(s, o, f.out, again); err != nil {
 			return internal(err)

@@ -180,3 +180,17 @@ func TestAPatternThatSpellsOutASecretIsMasked(t *testing.T) {
 		assertNoneWritten(t, dir, "secret-value", "")
 	}
 }
+
+func TestTheCommandThatRepeatsARunLacksALoginThatTheRunHasSent(t *testing.T) {
+	slowtest.EndToEnd(t)
+	if !netns.Enter(t) {
+		return
+	}
+	dir, zoobreak := programsIn(t, map[string]string{
+		"login.sh": `server=${ZOOKEEPER%%,*}; printf 'password=%s\n' "$WHO" >/dev/tcp/${server/://}; sleep 1; echo "zoobreak: fail refused"`,
+	})
+	r := zoobreak("run", "--no-faults", "--clients=1", "--out=out", "--env", "WHO=tulip-42", "--", "bash", "login.sh")
+	require.Equal(t, 1, r.code, r.out+r.err)
+	assert.Contains(t, r.out, "--env WHO -- bash login.sh")
+	assert.NotContains(t, r.out+r.err+contentOf(t, dir, "out/program-seed-1/report.md"), "tulip-42")
+}

@@ -12,7 +12,7 @@ var loginHints = []string{"pass", "pw", "secret", "token", "credential", "cookie
 
 func mayHaveLogin(line string) bool {
 	lower := strings.ToLower(line)
-	return slices.ContainsFunc(loginHints, func(hint string) bool { return strings.Contains(lower, hint) })
+	return slices.ContainsFunc(loginHints, func(hint string) bool { return strings.Contains(lower, hint) }) || len(shapedIn(line)) > 0
 }
 
 // loginsByFile has the results of LoginsInFile, which every run of a hunt asks for.

@@ -28,10 +28,15 @@ var (
 		`(?i)(?:identified by|password)[ (]`+quoted,
 		`(?i)\b(?:basic|bearer) ([\w+/.~-]*[\d=][\w+/.=~-]*)`,
 		`\buser_\w+="([^"\n]+)"`, // JAAS
+		// The connection strings of libpq, JDBC and ODBC. In a list of arguments, a comma would precede the name.
+		`(?i)(?:["'][^"'\n,()]*?[ ;&?]password|(?:;\s*|["'])pwd)=([^\s"'&;,]+)`,
+		`(?i);\s*(?:password|pwd)=\{([^}\n]*[^\w.}()\[\]'"][^}\n]*)\}`, // in braces, unless that is an expression of Python
+		`jdbc:oracle:\w+:[^\s/@]+/([^\s@]+)@`,
 	)
 	// inSettings matches what is a login in a command or a configuration file. In source code it would be an expression.
 	inSettings = patterns(
 		`(?i)`+passwordWord+`(?:[ \t]*=|:)[ \t]*([^\s"'&;,]+)`,
+		`(?i)(?:(?:^|;)\s*password|;\s*pwd|^pwd)\s*=\s*(?:\{([^}\n]+)\}|([^;\s"'][^;\n"']*);)`, // ODBC's may have blanks
 		`(?i)(?:^|\s)--?[\w.-]*?`+passwordWord+`[ \t]+`+word,
 		`(?im)^[ \t]*(?:requirepass|masterauth|password)[ \t]+`+word+`[ \t]*$`,
 		`(?:redis|valkey)-\w+ (?:[^\n;|&]* )?(?:-a|(?i:auth)) `+word,
@@ -42,6 +47,7 @@ var (
 	credentials = patterns(
 		`(?i)digest["'][^"'\n]{1,24}["']([^"'\s:]+:[^"'\n]+)["']`,
 		`(?i)(?:addauth digest|(?:curl|etcdctl) [^\n;|&]*?(?:-u|--user))[ =]["']?([^"'\s:]+:[^"'\s]+)`,
+		`(?:^|[\s"'=])([\w.-]+:[^\s"'/][^\s"']*)@(?:(?:tcp[46]?|unix)?\(|/)`, // Go's driver for MySQL
 	)
 	userInfo = regexp.MustCompile(`(?:://|^)([^\s:/@"']*:[^\s/"']+)@`)
 )
@@ -70,11 +76,14 @@ func literalsIn(text string, patterns []*regexp.Regexp) (all []string) {
 // placeholder matches a reference to a variable, a verb of a format, the next option, or the scheme before a token.
 var placeholder = regexp.MustCompile("^(?:[^:]*:)?(?:\\$[{(]|\\$+[A-Za-z_]+\\d?$|\\{|%[sv(]|`)|^--|^(?i:basic|bearer)$")
 
-func isLiteral(text string) bool { return text != "" && !placeholder.MatchString(text) }
+// isLiteral is false for a short number or switch too, which after a word such as "token" is a setting.
+func isLiteral(text string) bool {
+	return text != "" && !placeholder.MatchString(text) && (len(text) >= minLength || !readable.MatchString(text))
+}
 
 // LoginsInSource returns the passwords that source code has as literals.
 func LoginsInSource(text string) []string {
-	all := literalsIn(text, inAnyText())
+	all := append(literalsIn(text, inAnyText()), shapedIn(text)...)
 	for _, c := range literalsIn(text, credentials()) {
 		all = append(all, credential(c)...)
 	}
@@ -90,12 +99,13 @@ func loginsInText(text string) []string {
 	return slices.DeleteFunc(append(LoginsInSource(text), literalsIn(text, inSettings())...), namesFile)
 }
 
-// credential returns the password of "user:password". It returns the whole if the password is too short to be masked alone.
+// credential returns the password of "user:password". If that is short it adds the whole, which is recognized in any encoding.
 func credential(text string) []string {
-	if _, password, _ := strings.Cut(text, ":"); len(password) >= minLength {
+	_, password, _ := strings.Cut(text, ":")
+	if len(password) >= minLength {
 		return []string{password}
 	}
-	return []string{text}
+	return []string{text, password}
 }
 
 // credentialIn returns the password in a secret that has the form "user:password", or is the value of a header Authorization.
@@ -105,7 +115,7 @@ func credentialIn(text string) []string {
 		return credential(string(plain))
 	}
 	switch {
-	case strings.EqualFold(scheme, "bearer"):
+	case slices.Contains([]string{"bearer", "token", "apikey", "api-key"}, strings.ToLower(scheme)):
 		return []string{token}
 	case strings.Count(text, ":") == 1 && !strings.ContainsAny(text, " \n/"):
 		return credential(text)
@@ -115,22 +125,32 @@ func credentialIn(text string) []string {
 
 // wireLogins has a text that each kind of login contains, and the function that reads the login from what follows that text.
 // Every run searches all of its traffic, which regular expressions would make slow.
-var wireLogins = []struct {
-	marker string
-	read   func(rest []byte) []string
-}{
+var wireLogins = []wireLogin{
 	{"digest\x00\x00", zooKeeperLogin},
 	{"$4\r\nAUTH\r\n", redisLogin},
 	{"$4\r\nauth\r\n", redisLogin},
 	{"\x05PLAIN\x00\x00\x00", plainLogin},
 	{"\x08PASSWORDS\x00\x00\x00", shortText}, // AMQPLAIN
 	{"uthorization: ", func(rest []byte) []string { return credentialIn(string(firstLine(rest))) }},
-	{"assword", func(rest []byte) []string { return loginsInText("password" + string(firstLine(rest))) }},
+	{" HTTP/1.1\r\n", loginsInHeaders},
+	afterName("assword", "password"),
+	afterName("api_key=", "api_key="),
+	afterName("access_token=", "access_token="),
+	afterName("client_secret=", "client_secret="),
+}
+
+type wireLogin struct {
+	marker string
+	read   func(rest []byte) []string
+}
+
+func afterName(marker, name string) wireLogin {
+	return wireLogin{marker, func(rest []byte) []string { return loginsInText(name + string(firstLine(rest))) }}
 }
 
 // loginsInStream returns the passwords in what a client has sent on one connection.
 func loginsInStream(stream []byte) []string {
-	all := postgresLogin(stream)
+	all := append(postgresLogin(stream), keysInStream(stream)...)
 	for _, login := range wireLogins {
 		for rest, found := stream, true; found; {
 			if _, rest, found = bytes.Cut(rest, []byte(login.marker)); found {

@@ -14,6 +14,7 @@ import (
 type Mask struct {
 	forms  map[string][]form // by their first minLength bytes
 	begins [256][4]uint64    // a bit for their first two bytes, which rules out most positions without a lookup
+	short  []string          // the secrets of fewer bytes
 	public []string
 	// masksWords also masks a word inside a longer name, and the first words of a secret.
 	masksWords bool
@@ -32,9 +33,15 @@ func (m *Mask) with(secrets, public []string) *Mask {
 	}
 	more := &Mask{forms: map[string][]form{}, public: public}
 	if m != nil {
-		more.forms, more.begins = maps.Clone(m.forms), m.begins
+		more.forms, more.begins, more.short = maps.Clone(m.forms), m.begins, slices.Clip(m.short)
 	}
 	for _, secret := range secrets {
+		if len(secret) < minLength {
+			if !slices.Contains(more.short, secret) {
+				more.short = append(more.short, secret)
+			}
+			continue
+		}
 		for _, text := range encodings(secret) {
 			if head, f := text[:minLength], (form{text, secret}); !slices.Contains(more.forms[head], f) {
 				more.forms[head] = append(slices.Clip(more.forms[head]), f)
@@ -50,7 +57,7 @@ func (m *Mask) Union(other *Mask) *Mask {
 	if m == nil || other == nil {
 		return cmp.Or(m, other)
 	}
-	var more []string
+	more := slices.DeleteFunc(slices.Clone(other.short), func(secret string) bool { return slices.Contains(m.short, secret) })
 	for head, forms := range other.forms {
 		for _, f := range forms {
 			if !slices.Contains(m.forms[head], f) {
@@ -62,7 +69,7 @@ func (m *Mask) Union(other *Mask) *Mask {
 }
 
 // IsMasked reports whether a text may have been masked.
-func IsMasked(text string) bool { return strings.Contains(text, strings.Repeat("*", minLength)) }
+func IsMasked(text string) bool { return strings.Contains(text, strings.Repeat("*", minShortLength)) }
 
 // Text returns a text without secrets.
 func (m *Mask) Text(s string) string {
@@ -137,7 +144,11 @@ func (m *Mask) find(b []byte) (all []string) {
 
 // search calls found for each place at which b has a secret, or its first n bytes.
 func (m *Mask) search(b []byte, found func(at, n int, f form)) {
-	for at := 0; m != nil && at+minLength <= len(b); at++ {
+	if m == nil {
+		return
+	}
+	m.searchShort(b, found)
+	for at := 0; at+minLength <= len(b); at++ {
 		if m.begins[b[at]][b[at+1]/64]&(1<<(b[at+1]%64)) == 0 {
 			continue
 		}
@@ -160,7 +171,12 @@ var (
 	words = regexp.MustCompile(`^[A-Za-z]?[a-z ./:_-]*$`)
 	// joinedBefore and joinedAfter match the two bytes that join a word to another, as in "example-rows" or "my_example".
 	joinedBefore, joinedAfter = regexp.MustCompile(`^[A-Za-z][_-]$`), regexp.MustCompile(`^[._-][A-Za-z]$`)
+	// identifier matches what can begin the name of a source file, and sourceName the rest of it.
+	identifier = regexp.MustCompile(`^[A-Za-z_/-]+\d{0,2}$`)
+	sourceName = regexp.MustCompile(`^[\w-]*\.(?:go|py|java|kt|scala|js|ts|rb|c)\b`)
 )
+
+const maxRestOfName = 80
 
 // isTruncated reports whether the first n bytes of b, with which a secret begins, are that secret and not mere words of it.
 func (m *Mask) isTruncated(b []byte, n int) bool {
@@ -178,6 +194,9 @@ func (m *Mask) isInName(b []byte, at, n int) bool {
 		if i := strings.Index(name, string(text)); 0 <= i && i <= at && bytes.HasPrefix(b[at-i:], []byte(name)) {
 			return true
 		}
+	}
+	if !m.masksWords && identifier.Match(text) && sourceName.Match(b[at+n:min(len(b), at+n+maxRestOfName)]) {
+		return true
 	}
 	isJoined := joinedBefore.Match(b[max(0, at-2):at]) || joinedAfter.Match(b[at+n:min(len(b), at+n+2)])
 	return isJoined && !m.masksWords && plainWord.Match(text)

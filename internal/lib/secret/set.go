@@ -43,14 +43,14 @@ func newSet(secrets, suspects, public []string) *Set {
 }
 
 func maskable(texts []string) []string {
-	texts = slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return len(text) < minLength })
+	texts = slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return len(text) < minShortLength })
 	slices.Sort(texts)
 	return slices.Compact(texts)
 }
 
 // With returns the set with more secrets.
 func (s *Set) With(secrets []string) *Set {
-	isNew := func(text string) bool { return len(text) >= minLength && !slices.Contains(s.secrets, text) }
+	isNew := func(text string) bool { return len(text) >= minShortLength && !slices.Contains(s.secrets, text) }
 	if s == nil || !slices.ContainsFunc(secrets, isNew) {
 		return s
 	}
@@ -86,6 +86,14 @@ func (s *Set) After(streams [][]byte) *Set {
 		found = slices.Concat(found, loginsInStream(stream), s.cautious.find(stream))
 	}
 	return s.With(found)
+}
+
+// WithSuspects returns the set in which all suspects are secrets.
+func (s *Set) WithSuspects() *Set {
+	if s == nil {
+		return nil
+	}
+	return s.With(s.suspects)
 }
 
 // Mask masks the secrets.

@@ -8,7 +8,7 @@ import (
 )
 
 func TestAHarmlessNameHidesOnlyWhatIsSent(t *testing.T) {
-	mode := Value{Name: "MODE", Text: "leader-loop-dies"}
+	mode := Value{"MODE", "leader-loop-dies", Inherited}
 	assert.False(t, mode.IsOutsideSecret())
 	s := NewSet([]Value{mode}, nil)
 	assert.Nil(t, s.After([][]byte{[]byte("create /sched/leader"), []byte("leader-loop-die")}).Mask())

@@ -20,7 +20,7 @@ var (
 	secretFile = regexp.MustCompile(`(?i)/secrets?/(.*/)?[^/.]+(\.txt)?$|` + passwordWord + `(\.txt)?$|\.key$`)
 	privateKey = regexp.MustCompile(`(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----(.*?)-----END`)
 	// namesPassword matches a line on which even a plain word is a password.
-	namesPassword = regexp.MustCompile(`(?i)password|requirepass|masterauth`)
+	namesPassword = regexp.MustCompile(`(?i)password|pwd=|requirepass|masterauth|@tcp`)
 )
 
 // secretsByFile has the results of InSettingsFile, which every run of a hunt asks for.

@@ -38,6 +38,8 @@ func FromEnvironment(entries []string) (all []Value) {
 			all = append(all, Value{name, text, Written})
 		case name == javaProperties:
 			all = append(all, fromJavaProperties(os.Getenv(name))...)
+		case strings.HasPrefix(name, "ZOOBREAK_") || strings.HasPrefix(name, "PYTEST_"): // our plugin passes these on, and not the user
+			all = append(all, Value{name, os.Getenv(name), Inherited})
 		case os.Getenv(name) != "":
 			all = append(all, Value{name, os.Getenv(name), Passed})
 		}
@@ -118,13 +120,19 @@ func FromJSON(name string, document any) (all []Value) {
 	return all
 }
 
-// minLength is that of the shortest secret. Shorter texts occur by chance, and masking "true" would only garble a report.
-const minLength = 6
+const (
+	// minLength is that of the shortest secret that is masked wherever it appears. Shorter texts occur by chance.
+	minLength = 6
+	// minPassedLength is that from which a value that the user has passed on is a secret under any name.
+	minPassedLength = 8
+)
+
+const secretWords = `pass|pw|secret|token|key|cred|auth|salt|cookie|private|login`
 
 var (
 	// secretName is for values from outside the scenario. It is wider than passwordName, because keeping a value out of the
 	// file is itself a sign of a secret. The parts of a name that match harmlessName do not count.
-	secretName   = regexp.MustCompile(`(?i)pass|pw|secret|token|key|cred|auth|salt|cookie|private|login`)
+	secretName   = regexp.MustCompile(`(?i)` + secretWords)
 	harmlessName = regexp.MustCompile(`(?i)^(old)?pwd$|^goprivate$|authors?(_|$)|keyboard|keyspace|monkey|bypass|passive`)
 	passwordName = regexp.MustCompile(`(?i)` + passwordWord + `$`)
 
@@ -152,16 +160,24 @@ func (v Value) classify() (secrets, suspects []string) {
 	secrets = loginsInText(text)
 	switch {
 	case len(text) < minLength:
+		isPIN := len(text) >= 4 && number.MatchString(text) && passwordName.MatchString(v.Name) && !strings.Contains(strings.ToLower(v.Name), "token")
+		if isPIN || v.isNamedSecret() && !readable.MatchString(text) && !isPath(text) {
+			secrets = append(secrets, text)
+		}
 	case v.isNamedSecret():
-		if !namesFile(text) {
+		isPassword := v.Source == Declared || passwordName.MatchString(v.Name) // and not, say, KEYSTORE_DIR
+		if !namesFile(text) && (isPassword || !isPath(text)) {
 			secrets = slices.Concat(secrets, withLines(text), credentialIn(text))
 		}
-	case v.Source == Written, number.MatchString(text):
+	case v.Source == Written, readable.MatchString(text):
 	case v.Source == Inherited: // a program that sends the word in USER, or a path, has most likely not taken it from there
 		if !plainWord.MatchString(text) && text[0] != '/' {
 			suspects = withLines(text)
 		}
-	case !namesFile(text):
+	case isPath(text):
+	case len(text) >= minPassedLength:
+		secrets = append(secrets, withLines(text)...)
+	default:
 		suspects = withLines(text)
 	}
 	return secrets, suspects
@@ -180,7 +196,7 @@ func namesFile(text string) bool {
 func withLines(text string) []string {
 	all := []string{text}
 	for line := range strings.Lines(text) {
-		if line = strings.TrimSpace(line); !plainWord.MatchString(line) && !number.MatchString(line) {
+		if line = strings.TrimSpace(line); len(line) >= minLength && !plainWord.MatchString(line) && !number.MatchString(line) {
 			all = append(all, line)
 		}
 	}

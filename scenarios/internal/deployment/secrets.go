@@ -20,6 +20,8 @@ type learned struct {
 	// for what is written while the run goes on.
 	live    *secret.Set
 	traffic capture.Follower
+	// streamed says that something was written with the suspects masked. They are then masked in all that the run leaves.
+	streamed bool
 }
 
 func (l *learned) add(logins []string) { l.set, l.live = l.set.With(logins), l.live.With(logins) }
@@ -34,13 +36,20 @@ func (d *Deployment) beginSecrets() {
 }
 
 // Secrets returns all that are known by now.
-func (d *Deployment) Secrets() *secret.Set { return d.secrets.set.After(d.Sent()) }
+func (d *Deployment) Secrets() *secret.Set {
+	all := d.secrets.set.After(d.Sent())
+	if d.secrets.streamed {
+		return all.WithSuspects()
+	}
+	return all
+}
 
 // liveMask returns the mask for what is written now, while the run goes on.
 func (d *Deployment) liveMask() *secret.Mask {
 	if d.sent != nil {
 		d.secrets.live = d.secrets.live.After(d.secrets.traffic.Next(d.sent))
 	}
+	d.secrets.streamed = true
 	return d.secrets.live.Cautious()
 }
 

@@ -17,7 +17,8 @@ import (
 
 // unmaskedFields have only zoobreak's own identifiers, which code reads, or have been masked before they were encoded.
 var unmaskedFields = []string{
-	"Checkout", // a replay needs its paths as they are
+	"Checkout",            // a replay needs its paths as they are
+	"Function", "Package", // places in the source
 	"Kind", "Status", "Source", "Class", "Rule", "Checker", "Clause", "Fault", "Plan", "Seed", "Digest", "Inputs", "Traffic",
 	"Scenario", "Settings", "Signature", "Formerly", "Aliases",
 }
