@@ -75,7 +75,7 @@ func TestEarlyReleasesRaiseNoFalsePositive(t *testing.T) {
 }
 
 func TestNewPlansStateOneRelease(t *testing.T) {
-	for asked, want := range map[wire.Version]wire.Version{"": "3.8.6", "3.8": "3.8.6", "3.8.0": "3.8.0-apache", "3.9": "3.9.5"} {
+	for asked, want := range map[wire.Version]wire.Version{"": "3.8.8", "3.8": "3.8.8", "3.8.0": "3.8.0-apache", "3.9": "3.9.7"} {
 		s := scenarios.Calls()
 		s.UseZooKeeper(asked)
 		stored, err := scenarios.ParsePlan(s.Draw(1).JSON())

@@ -100,7 +100,7 @@ func TestEveryModeIsTurnedInSomePlans(t *testing.T) {
 	seen := map[scenarios.Modes]int{}
 	for seed := range uint64(100) {
 		seen[scenarios.Wire().Draw(seed).Modes]++
-		require.Equal(t, scenarios.Modes{ZooKeeper: "3.8.6"}, scenarios.Servers().Draw(seed).Modes)
+		require.Equal(t, scenarios.Modes{ZooKeeper: "3.8.8"}, scenarios.Servers().Draw(seed).Modes)
 	}
 	require.Len(t, seen, 6)
 }

@@ -62,7 +62,8 @@ func (d *draft) stateVersion() {
 
 // chosen returns the modes without the default version, which a plan states although its test has not asked for it.
 func (m Modes) chosen() Modes {
-	if m.ZooKeeper == wire.DefaultVersion {
+	const defaultInStoredPlans = "3.8.6"
+	if m.ZooKeeper == wire.DefaultVersion || m.ZooKeeper == defaultInStoredPlans {
 		m.ZooKeeper = ""
 	}
 	return m

@@ -83,7 +83,7 @@ type Config struct {
 	Outstanding int // requests of clients that wait, all together
 	MaxFrame    int // bytes of a request
 
-	// Limits of a multi with reads. Negative is none, as is the default before version 3.10.
+	// Limits of a multi with reads. Negative is none, as is the default before 3.8.8 and 3.9.7.
 	MultiReadOps   int
 	MultiReadBytes int64 // of data and names in its results
 

@@ -1,6 +1,7 @@
 package server_test
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -55,6 +56,7 @@ func recorded(t *testing.T, r *conformance.Recording, sockets *memnet.Network) s
 	}
 	cfg, _, err := zoocfg.Build(settings)
 	require.NoError(t, err)
+	cfg.Version = cmp.Or(cfg.Version, "3.8.6") // the newest recorded release of its series
 	cfg.Client, cfg.Sockets, cfg.Files = "127.0.0.1:2181", sockets, memdisk.New()
 	return cfg
 }

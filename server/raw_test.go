@@ -23,6 +23,10 @@ type rawClient struct {
 func dialRaw(t *testing.T, addr string) *rawClient {
 	conn, err := net.Dial("tcp", addr)
 	require.NoError(t, err)
+	return connectRaw(t, conn)
+}
+
+func connectRaw(t *testing.T, conn net.Conn) *rawClient {
 	t.Cleanup(func() { conn.Close() })
 	require.NoError(t, conn.SetDeadline(time.Now().Add(bound)))
 	c := &rawClient{t: t, conn: conn}

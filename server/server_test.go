@@ -218,7 +218,7 @@ func TestFourLetterWords(t *testing.T) {
 	require.NoError(t, err)
 	session := fmt.Sprintf("0x%x", uint64(c.SessionID()))
 	for word, want := range map[string]string{
-		"isro": "rw", "gtmk": "306", "conf": "tickTime=2000\n", "envi": "zookeeper.version=3.8.6-zoobreak, built on ",
+		"isro": "rw", "gtmk": "306", "conf": "tickTime=2000\n", "envi": "zookeeper.version=3.8.8-zoobreak, built on ",
 		"stat": "Clients:\n /127.0.0.1:", "dirs": "datadir_size: ", "mntr": "zk_ephemerals_count\t1\n", "dump": session + ":\n\t/e\n",
 		"wchs": "1 connections watching 1 paths\nTotal watches:1\n", "wchc": session + "\n\t/e\n", "wchp": "/e\n\t" + session + "\n",
 		"crst": "Connection stats reset.\n", "hash": "80: ",

@@ -1,11 +1,16 @@
 package server_test
 
 import (
+	"errors"
+	"io"
 	"slices"
 	"testing"
+	"testing/synctest"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/disk/memdisk"
+	"github.com/zoobreak/zoobreak/net/memnet"
 	"github.com/zoobreak/zoobreak/server"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -79,8 +84,8 @@ func TestVersions(t *testing.T) {
 		reports string
 		want    observed
 	}{
-		{"", "3.8.6", withACLs(v382, wire.Unimplemented)},
-		{"3.8", "3.8.6", withACLs(v382, wire.Unimplemented)},
+		{"", "3.8.8", withACLs(v382, wire.Unimplemented)},
+		{"3.8", "3.8.8", withACLs(v382, wire.Unimplemented)},
 		{"3.8.0", "3.8.0", v380}, {"3.8.1", "3.8.1", v380}, {"3.8.2", "3.8.2", v382}, {"3.8.3", "3.8.3", v382},
 		{"3.8.4", "3.8.4", withACLs(v382, wire.NoNode)},
 		{"3.8.5", "3.8.5", withACLs(v382, wire.Unimplemented)},
@@ -97,15 +102,48 @@ func TestVersions(t *testing.T) {
 	require.ErrorContains(t, err, `unsupported ZooKeeper version "4"`)
 }
 
-// The default limit of 64 MiB is too large for a recording. A real 3.10.0 answers these two requests in the same way.
-func TestAMultiReadHasALimitOfBytes(t *testing.T) {
+// Apache's servers of these releases answer in the same way.
+func TestThePatchReleasesThatRefuseMore(t *testing.T) {
 	t.Parallel()
-	c := dialRaw(t, start(t, server.Config{Version: wire.Version310}).Addrs().Client)
-	c.call(wire.Request{Op: wire.OpCreate, Path: "/b", Data: make([]byte, 512<<10), ACL: wire.WorldACL(wire.PermAll)})
-	for reads, want := range map[int]wire.Code{128: wire.OK, 129: wire.BadArguments} {
-		ops := slices.Repeat([]wire.Op{{Type: wire.OpGetData, Path: "/b"}}, reads)
-		require.Equal(t, want, c.call(wire.Request{Op: wire.OpMultiRead, Ops: ops}).Err, reads)
+	type refuses struct{ catchUp, deleteContainer, manyReads, badQuota bool }
+	access, all := refuses{catchUp: true, deleteContainer: true}, refuses{true, true, true, true}
+	for version, want := range map[wire.Version]refuses{"3.8.6": {}, "3.8.7": access, "3.8.8": all, "3.9.6": access, "3.9.7": all, "": all} {
+		c := dialRaw(t, start(t, server.Config{Version: version}).Addrs().Client)
+		var got refuses
+		reads := slices.Repeat([]wire.Op{{Type: wire.OpGetData, Path: "/"}}, 1001)
+		got.manyReads = c.call(wire.Request{Op: wire.OpMultiRead, Ops: reads}).Err == wire.BadArguments
+
+		c.create("/zookeeper/quota/app", wire.PermAll)
+		limits := wire.Request{Op: wire.OpCreate, Path: "/zookeeper/quota/app/zookeeper_limits", Data: []byte("count=many"), ACL: wire.WorldACL(wire.PermAll)}
+		got.badQuota = c.call(limits).Err == wire.BadArguments
+
+		c.create("/secret", wire.PermWrite)
+		c.call(wire.Request{Op: wire.OpSetWatches, DataWatches: []string{"/secret"}})
+		c.call(wire.Request{Op: wire.OpExists, Path: "/"})
+		got.catchUp = len(c.events) == 0
+
+		c.send((&wire.Request{Xid: 100, Op: wire.OpDeleteContainer, Path: "/secret"}).Encode)
+		_, err := c.conn.Read(make([]byte, 1))
+		got.deleteContainer = errors.Is(err, io.EOF)
+		require.Equal(t, want, got, version)
 	}
+}
+
+// The default limit of 64 MiB is too large for a recording. A real 3.10.0 answers these two requests in the same way.
+// It runs in a bubble, where no time passes while a busy machine copies the reply.
+func TestAMultiReadHasALimitOfBytes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		sockets := memnet.New()
+		s := start(t, server.Config{Version: wire.Version310, Client: "127.0.0.1:2181", Sockets: sockets, Files: memdisk.New()})
+		conn, err := sockets.DialContext(t.Context(), s.Addrs().Client)
+		require.NoError(t, err)
+		c := connectRaw(t, conn)
+		c.call(wire.Request{Op: wire.OpCreate, Path: "/b", Data: make([]byte, 512<<10), ACL: wire.WorldACL(wire.PermAll)})
+		for reads, want := range map[int]wire.Code{128: wire.OK, 129: wire.BadArguments} {
+			ops := slices.Repeat([]wire.Op{{Type: wire.OpGetData, Path: "/b"}}, reads)
+			require.Equal(t, want, c.call(wire.Request{Op: wire.OpMultiRead, Ops: ops}).Err, reads)
+		}
+	})
 }
 
 // ZooKeeper 3.8.0 answers OK here, because it looks only at whether anybody watches the path.

@@ -16,7 +16,7 @@ import (
 type Version string
 
 // DefaultVersion is that of new plans and of real servers.
-const DefaultVersion Version = "3.8.6"
+const DefaultVersion Version = "3.8.8"
 
 // Versions that ParseVersion resolves to Apache's 3.8.0, and to the newest known releases of 3.9 and 3.10.
 const (

@@ -11,8 +11,8 @@ import (
 
 func TestParseVersion(t *testing.T) {
 	for text, want := range map[string]wire.Version{
-		"": "", "3.8": wire.DefaultVersion, "3.8.0": "3.8.0-apache", "3.8.0-apache": "3.8.0-apache", "3.8.4": "3.8.4", "3.8.99": "3.8.6",
-		"3.9": "3.9.5", "3.9.0": "3.9.0", "3.10": "3.10.0", "3.10.0": "3.10.0",
+		"": "", "3.8": wire.DefaultVersion, "3.8.0": "3.8.0-apache", "3.8.0-apache": "3.8.0-apache", "3.8.4": "3.8.4", "3.8.99": "3.8.8",
+		"3.9": "3.9.7", "3.9.0": "3.9.0", "3.10": "3.10.0", "3.10.0": "3.10.0",
 	} {
 		got, err := wire.ParseVersion(text)
 		require.NoError(t, err, text)

@@ -38,7 +38,7 @@ func TLS(cfg *tls.Config) Option {
 }
 
 // Version selects the ZooKeeper release that the servers behave like: "3.8", "3.9", "3.10", or one of their
-// releases, such as "3.8.4". The default is 3.8.6.
+// releases, such as "3.8.4". The default is 3.8.8.
 func Version(v string) Option {
 	return Configure(func(c *server.Config) { c.Version = wire.Version(v) })
 }

@@ -62,7 +62,7 @@ type World struct {
 	Clocks   bool // their clocks also run fast or slow, freeze, and jump
 	Slowness bool // they are also slow: their reads and writes on the network take time, and queue up
 
-	// ZooKeeper is the release that the servers behave like: "3.8", "3.9", "3.10", or one such as "3.8.4". The default is 3.8.6.
+	// ZooKeeper is the release that the servers behave like: "3.8", "3.9", "3.10", or one such as "3.8.4". The default is 3.8.8.
 	ZooKeeper string
 	// Import is a dataDir of Apache ZooKeeper, which is only read. Every run starts from its znodes, without the
 	// ephemeral ones. Findings replay as long as it holds the same znodes, so use a copy, such as one in testdata.

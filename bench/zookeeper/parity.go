@@ -22,7 +22,11 @@ func parity(s settings, dir string) error {
 			if launcher == s.ours && c.recording != "fuzz-1" { // theirs is Debian's 3.8.0; the two agree on fuzz-1
 				file = filepath.Join(s.recordings, "3.8.6", c.recording+".jsonl")
 			}
-			n, err := playAgain(launcher, file, filepath.Join(dir, c.recording+"-"+filepath.Base(launcher)), c.servers)
+			var options []string
+			if launcher == s.ours {
+				options = []string{"zookeeperVersion=3.8.6"} // the newest recorded release of its series
+			}
+			n, err := playAgain(launcher, file, filepath.Join(dir, c.recording+"-"+filepath.Base(launcher)), c.servers, options...)
 			if err != nil {
 				return err
 			}
@@ -38,9 +42,9 @@ func parity(s settings, dir string) error {
 
 // playAgain plays up to three times: sessions of the recordings end on a machine that takes
 // much longer than the one on which they were made. Each time is told.
-func playAgain(launcher, file, dir string, servers int) (different int, err error) {
+func playAgain(launcher, file, dir string, servers int, options ...string) (different int, err error) {
 	for i := range 3 {
-		different, err = play(launcher, file, fmt.Sprintf("%s-%d", dir, i), servers)
+		different, err = play(launcher, file, fmt.Sprintf("%s-%d", dir, i), servers, options...)
 		if different == 0 || err != nil {
 			break
 		}
@@ -53,7 +57,7 @@ const told = 3
 
 // play returns how many answers differ. Of three servers, one that follows is asked, as was
 // when it was recorded.
-func play(launcher, file, dir string, servers int) (different int, err error) {
+func play(launcher, file, dir string, servers int, options ...string) (different int, err error) {
 	f, err := os.Open(file)
 	if err != nil {
 		return 0, err
@@ -63,7 +67,7 @@ func play(launcher, file, dir string, servers int) (different int, err error) {
 	if err != nil {
 		return 0, fmt.Errorf("%s: %w", file, err)
 	}
-	e, err := startServers(launcher, dir, servers, r.Options...)
+	e, err := startServers(launcher, dir, servers, append(r.Options, options...)...)
 	if err != nil {
 		return 0, err
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/requests"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -165,7 +166,7 @@ func callsOf(frame *history.Op, v verb, again []*history.Op) (calls []*history.O
 // begin sorts the answers, and prepares what is compared with them.
 func (w *replay) begin() {
 	w.plantInitial()
-	arrange(w.steps, (*step).compare)
+	sorting.Nearly(w.steps, (*step).compare)
 	behind := nothingBehind
 	for i := range slices.Backward(w.steps) {
 		behind = w.steps[i].look(behind)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -27,7 +28,7 @@ func (a acked) add(s *step) acked {
 }
 
 func (a acked) sort() {
-	arrange(a, func(x, y *ack) int { return cmp.Compare(x.at, y.at) })
+	sorting.Nearly(a, func(x, y *ack) int { return cmp.Compare(x.at, y.at) })
 	for i := 1; i < len(a); i++ {
 		if a[i-1].newest.zxid > a[i].newest.zxid {
 			a[i].newest = a[i-1].newest

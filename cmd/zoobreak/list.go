@@ -273,7 +273,7 @@ func listKnobs() []item {
 		{Name: "modes.reconfig", Summary: "plan: the superuser may change the members; in api-client and api-members"},
 		{Name: "modes.identities", Summary: "plan: servers know SASL users, and clients after the first show certificates; in api-wire"},
 		{Name: "modes.growing", Summary: "plan: a server that restarts has one more observer in its configuration file; in api-wire"},
-		{Name: "modes.zookeeper", Summary: "plan: the ZooKeeper release that the servers behave like, from 3.8.0 to 3.10; new plans have 3.8.6"},
+		{Name: "modes.zookeeper", Summary: "plan: the ZooKeeper release that the servers behave like, from 3.8.0 to 3.10; new plans have 3.8.8"},
 		{Name: "modes.import", Summary: "plan: a hash of the imported znodes that the run starts from"},
 		{Name: "judge_failover", Summary: "plan: deadlines are judged while a minority of ZooKeeper's servers is down or silent"},
 		{Name: "workload", Summary: "plan: which of the scenario's workloads runs, if it has several"},

@@ -50,7 +50,7 @@ func serveCommand() *cobra.Command {
 	c.Flags().StringArrayVar(&f.servers, "server", nil, "N=HOST:QUORUMPORT:ELECTIONPORT, once for each server of the ensemble (server.N)")
 	c.Flags().StringArrayVar(&f.set, "set", nil, "KEY=VALUE, any setting of a zoo.cfg")
 	c.Flags().StringVar(&f.admin, "admin", "", "HOST:PORT for metrics and commands over HTTP (admin.serverAddress, admin.serverPort); off by default")
-	c.Flags().StringVar(&f.version, "zookeeper-version", "", "behave like this ZooKeeper release, from 3.8.0 to 3.10; default 3.8.6 (zookeeperVersion)")
+	c.Flags().StringVar(&f.version, "zookeeper-version", "", "behave like this ZooKeeper release, from 3.8.0 to 3.10; default 3.8.8 (zookeeperVersion)")
 	c.Flags().StringVar(&f.jaas, "jaas", "", "JAAS file with the users for SASL DIGEST-MD5 (jaas)")
 	c.Flags().StringVar(&f.importDir, "import", "", "start from the znodes in this dataDir of Apache ZooKeeper, which is only read; none: start empty (importDir)")
 	c.Flags().StringVar(&f.importLog, "import-log", "", "with --import: that ZooKeeper's dataLogDir, if it has one; none: accept a missing log (importLogDir)")

@@ -79,7 +79,7 @@ var Rows = []Row{
 		field: func(s *Settings) value { return span{&s.MaxSession, time.Second, time.Hour} },
 	},
 	{
-		Name: "zookeeper-version", Help: "what the built-in servers behave like: a release from 3.8.0 to 3.10", Default: "3.8.6", sample: "3.10",
+		Name: "zookeeper-version", Help: "what the built-in servers behave like: a release from 3.8.0 to 3.10", Default: "3.8.8", sample: "3.10",
 		Affects: Draws, Needs: OwnTest | Servers | ZooKeeper,
 		field: func(s *Settings) value { return release{&s.ZooKeeperVersion} },
 	},

@@ -1,6 +1,7 @@
 package zoocfg
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/zoobreak/zoobreak/wire"
@@ -36,8 +37,8 @@ func (b *builder) multiReadLimit(s Setting) (int64, error) {
 	switch n, ok := s.integer(); {
 	case s.Key == "":
 		return 0, nil
-	case behaviors.Of(b.cfg.Version).MultiReadOps == 0:
-		b.warn(s, "ignored, because it needs zookeeperVersion="+string(wire.Version310))
+	case behaviors.Of(cmp.Or(b.cfg.Version, wire.DefaultVersion)).MultiReadOps == 0:
+		b.warn(s, "ignored, because zookeeperVersion="+string(b.cfg.Version)+" has no such limit")
 		return 0, nil
 	case !ok:
 		return 0, s.wrong("it must be a number")

@@ -15,8 +15,13 @@ func TestKeysThatDependOnTheVersion(t *testing.T) {
 
 	cfg, warnings, err = build(t, keys)
 	require.NoError(t, err)
+	require.Empty(t, warnings)
+	require.Equal(t, []int64{-1, 1 << 32, 0}, []int64{int64(cfg.MultiReadOps), cfg.MultiReadBytes, int64(cfg.NeverUsed)})
+
+	cfg, warnings, err = build(t, keys+"zookeeperVersion=3.8.7")
+	require.NoError(t, err)
 	require.Len(t, warnings, 2)
-	require.Contains(t, warnings[0], "multiRead.maxOps: ignored, because it needs zookeeperVersion=3.10")
+	require.Contains(t, warnings[0], "multiRead.maxOps: ignored, because zookeeperVersion=3.8.7 has no such limit")
 	require.Equal(t, []int64{0, 0, 0}, []int64{int64(cfg.MultiReadOps), cfg.MultiReadBytes, int64(cfg.NeverUsed)})
 
 	_, _, err = build(t, "zookeeperVersion=3.10\nmultiRead.maxOps=many")

@@ -34,8 +34,8 @@ const Apache380 = "3.8.0-apache"
 
 // Series lists the known releases of each minor version, indexed by patch number.
 var Series = map[string][]string{
-	"3.8":  {Apache380, "3.8.1", "3.8.2", "3.8.3", "3.8.4", "3.8.5", "3.8.6"},
-	"3.9":  {"3.9.0", "3.9.1", "3.9.2", "3.9.3", "3.9.4", "3.9.5"},
+	"3.8":  {Apache380, "3.8.1", "3.8.2", "3.8.3", "3.8.4", "3.8.5", "3.8.6", "3.8.7", "3.8.8"},
+	"3.9":  {"3.9.0", "3.9.1", "3.9.2", "3.9.3", "3.9.4", "3.9.5", "3.9.6", "3.9.7"},
 	"3.10": {"3.10.0"},
 }
 
@@ -67,7 +67,7 @@ func row38(patch int) Row {
 	return Row{
 		Release:        "3.8." + strconv.Itoa(patch),
 		Create2InMulti: patch >= 2, ExistsNeedsRead: patch >= 4, EventsIgnoreACL: patch < 4, CheckOnlyInMulti: patch >= 5,
-	}
+	}.withAccessChecks(patch >= 7).withLimits(patch >= 8)
 }
 
 func row39(patch int) Row {
@@ -75,16 +75,29 @@ func row39(patch int) Row {
 		Release:       "3.9." + strconv.Itoa(patch),
 		WatchesByKind: true, EventsHaveZxid: true, Create2InMulti: true,
 		ExistsNeedsRead: patch >= 2, EventsIgnoreACL: patch < 2, CheckOnlyInMulti: patch >= 3, AlwaysSendsReadOnly: patch < 3,
-	}
+	}.withAccessChecks(patch >= 6).withLimits(patch >= 7)
 }
 
 func row310() Row {
 	return Row{
 		Release:         "3.10.0",
 		ExistsNeedsRead: true, WatchesByKind: true, EventsHaveZxid: true, Create2InMulti: true, CheckOnlyInMulti: true,
-		CatchUpNeedsRead: true, ChecksQuotaNodes: true, SecureMembers: true, ClosesOnDeleteContainer: true,
-		NeverUsed: 5 * time.Minute, MultiReadOps: 1000, MultiReadBytes: 64 << 20,
+		SecureMembers: true, NeverUsed: 5 * time.Minute,
+	}.withAccessChecks(true).withLimits(true)
+}
+
+// withAccessChecks sets two changes that each series got in one release.
+func (r Row) withAccessChecks(has bool) Row {
+	r.CatchUpNeedsRead, r.ClosesOnDeleteContainer = has, has
+	return r
+}
+
+// withLimits sets the changes of the release after that.
+func (r Row) withLimits(has bool) Row {
+	if has {
+		r.ChecksQuotaNodes, r.MultiReadOps, r.MultiReadBytes = true, 1000, 64<<20
 	}
+	return r
 }
 
 func answeringChecks(r Row) Row {

@@ -2,7 +2,7 @@
 // compiles its whole algorithm again for each type of element. These share the one in package sort, which is slower for long lists,
 // so the simulator and the checkers of long histories keep package slices.
 //
-// Owns: Func, Stable, Values, Sorted and Keys.
+// Owns: Func, Stable, Values, Sorted and Keys; and Nearly, for lists that are almost sorted.
 //
 // Does not own: any order.
 //

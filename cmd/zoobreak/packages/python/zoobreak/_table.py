@@ -15,7 +15,7 @@ SETTINGS = {
     "max-session": (
         "time", "the longest session timeout that ZooKeeper grants (40s)"),
     "zookeeper-version": (
-        "version", "what the built-in servers behave like: a release from 3.8.0 to 3.10 (3.8.6)"),
+        "version", "what the built-in servers behave like: a release from 3.8.0 to 3.10 (3.8.8)"),
     "apache": (
         "", "run Apache ZooKeeper's servers in place of the built-in ones"),
     "processes": (

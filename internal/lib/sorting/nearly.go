@@ -1,10 +1,10 @@
-package witness
+package sorting
 
 import "slices"
 
-// arrange sorts what comes nearly in order, as answers do: only those of clients that ran side by side change places, so
-// each is moved past the few in front of it. If that takes many moves, the rest is sorted as usual.
-func arrange[T any](list []T, compare func(a, b *T) int) {
+// Nearly is a stable sort for a list that is almost in order. It moves each element past the few in front of it, and sorts the
+// rest as usual if that takes many moves.
+func Nearly[T any](list []T, compare func(a, b *T) int) {
 	const movesEach = 16
 	for i, moves := 1, 0; i < len(list); i++ {
 		at := i

@@ -1,4 +1,4 @@
-package witness
+package sorting
 
 import (
 	"cmp"
@@ -20,7 +20,7 @@ func TestArrange(t *testing.T) {
 		}
 		sorted := slices.Clone(list)
 		slices.SortStableFunc(sorted, func(a, b item) int { return cmp.Compare(a.key, b.key) })
-		arrange(list, func(a, b *item) int { return cmp.Compare(a.key, b.key) })
+		Nearly(list, func(a, b *item) int { return cmp.Compare(a.key, b.key) })
 		require.Equal(t, sorted, list)
 	})
 }
