@@ -164,11 +164,11 @@ func TestVersion39DiffersWhere310HasChanged(t *testing.T) {
 		"containers": {"the unused container is deleted"},
 		"members":    {"reconfig joining server.4=127.0.0.1:22704:22804:observer;22404;22504"},
 	} {
-		found := playAs(t, wire.Version39, name)
+		found := playAs(t, "3.9.5", name)
 		for _, step := range steps {
 			isStep := func(d conformance.Difference) bool { return strings.HasPrefix(d.Want.Desc, step) }
 			require.True(t, slices.ContainsFunc(found, isStep), "%s: %s", name, step)
 		}
 	}
-	require.Empty(t, playAs(t, wire.Version39, "fuzz-1"), "elsewhere the two agree")
+	require.Empty(t, playAs(t, "3.9.5", "fuzz-1"), "elsewhere the two agree")
 }

@@ -86,7 +86,7 @@ func TestAGreedyClientCostsNoMemory(t *testing.T) {
 // A real ZooKeeper 3.8.0 sends the reply to a multiRead whole, also where it is longer than
 // jute.maxbuffer: 12,000,997 bytes for twelve times this node. One beyond its memory ends it.
 func TestAMultiReadMayBeLongerThanARequest(t *testing.T) {
-	s := start(t, server.Config{Dir: t.TempDir(), Client: "127.0.0.1:0"})
+	s := start(t, server.Config{Version: wire.Version38, Dir: t.TempDir(), Client: "127.0.0.1:0"})
 	ready(t, s)
 	c := dial(t, s.Addrs().Client)
 	c.say((&wire.Request{Xid: 1, Op: wire.OpCreate, Path: "/big", Data: make([]byte, 1_000_000), ACL: wire.WorldACL(wire.PermAll)}).Encode)

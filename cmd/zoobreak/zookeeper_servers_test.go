@@ -119,7 +119,7 @@ func TestServersGetTheEnsembleThatClientsGet(t *testing.T) {
 	_, zoobreak := programsIn(t, map[string]string{"system.yaml": file, "app.py": asksTheEnsemble})
 	r := zoobreak("run", "system.yaml", "--no-faults")
 	assert.Equal(t, 0, r.code, r.out+r.err)
-	assert.Contains(t, r.out, "version (3, 8, 6) imok")
+	assert.Contains(t, r.out, "version (3, 8, 8) imok")
 	assert.Contains(t, r.out, "to=6000")
 	assert.Regexp(t, `declarations +pass +\d\d+ examined`, r.out)
 }

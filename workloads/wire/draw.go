@@ -130,6 +130,10 @@ func requestOf(k rng.Key, op, value string) workloads.Send {
 		if !k.Of("alone").Chance(1, 8) {
 			s = workloads.Send{Op: "multi", Ops: []workloads.Send{s}}
 		}
+	case "deleteContainer": // likewise from 3.8.7 on
+		if !k.Of("of the servers").Chance(1, 8) {
+			s = workloads.Send{Op: "ping"}
+		}
 	case "multi":
 		for i := range 1 + k.Of("parts").Below(4) {
 			p := k.Of("part").Int(i)
