@@ -174,10 +174,14 @@ func (v views) ofBars() (all []string) {
 		return nil
 	}
 	micros := func(at clock.Instant) int64 { return min(int64(at)/1000, d.At[len(d.At)-1]) }
+	hosts := make([]string, len(c.rows)) // the labels also have the versions
+	for a, row := range c.rowOf {
+		hosts[row] = shownUpTo(a.NameIn(v.finding.Outcome.History), 24)
+	}
 	var inPlot, inDiagram []drawnBar
 	for _, m := range c.marks {
 		if barOfKind[m.kind] != "" {
-			inPlot = append(inPlot, drawnBar{c.rows[m.row], barOfKind[m.kind], micros(m.from), micros(m.to)})
+			inPlot = append(inPlot, drawnBar{hosts[m.row], barOfKind[m.kind], micros(m.from), micros(m.to)})
 		}
 	}
 	for _, f := range c.faults {
@@ -186,7 +190,7 @@ func (v views) ofBars() (all []string) {
 	for _, b := range d.Bars {
 		x := drawnBar{shownUpTo(d.Words[d.Lanes[b.Lane]], 24), barOfClass[b.Kind], d.At[b.From], d.At[b.To]}
 		inDiagram = append(inDiagram, x)
-		hasRow := x.kind == "fault" || slices.Contains(c.rows, x.host)
+		hasRow := x.kind == "fault" || slices.Contains(hosts, x.host)
 		if x.kind != "" && hasRow && c.axis.shows(float64(x.from+1)/1e6, float64(x.to)/1e6) && !slices.Contains(inPlot, x) {
 			all = append(all, fmt.Sprintf("%v is not in the plot", x))
 		}

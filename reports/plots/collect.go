@@ -106,7 +106,7 @@ func versionsText(starts []*history.Fact) string {
 	if names == nil {
 		return ""
 	}
-	return shownUpTo(" ("+strings.Join(slices.Compact(names), ", ")+")", 40)
+	return " " + shownUpTo("("+strings.Join(slices.Compact(names), ", ")+")", 40)
 }
 
 // lastInstant is the end of the run, never zero.
