@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/client"
-	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/workloads"
 )
 
@@ -60,7 +59,7 @@ func traderCatchesUp(p *workloads.Process, ctx context.Context) {
 		if err != nil {
 			return
 		}
-		sorting.Values(names) // in the order of their numbers
+		slices.Sort(names) // in the order of their numbers
 		for ; read < len(names); read++ {
 			if price, _, err := p.Client.Get(ctx, client.Path("/prices/"+names[read])); err != nil || string(price) == "closed" {
 				return
@@ -116,7 +115,7 @@ func standsInLine(p *workloads.Process, ctx context.Context) {
 // ahead returns the predecessor of a node in the queue, if it has one.
 func ahead(p *workloads.Process, ctx context.Context, mine client.Path) client.Path {
 	names, _, _ := p.Client.Children(ctx, "/line")
-	sorting.Values(names)
+	slices.Sort(names)
 	if place := slices.Index(names, mine.Base()); place > 0 {
 		return client.Path("/line/" + names[place-1])
 	}
