@@ -29,7 +29,8 @@ TOOLS = internal/repo/tidy internal/repo/mutants bench
 # The example modules that CI tests, besides etcd. The others have large dependencies or need tier B, and are rows of make long.
 EXAMPLES = etcd-raft hashicorp-raft valkeyrie
 
-# The modules of these examples show one finding each, or pass, under the faults that they ask for.
+# The modules of the examples show one finding each, or pass, under the faults that they ask for. The recipes in bench cannot ask
+# for short seeds, because they are measured with no setting; make long tests them so.
 SHORT_SEEDS = ZOOBREAK_WITHOUT=thorough,kills,pauses
 
 # Contributors have one set of flags, so that all their targets share one build. It has no debug information, which is a sixth
@@ -125,7 +126,7 @@ changed:
 # make java and make tier-b run the tests that this skips.
 test: bin/zoobreak bin/suite
 	$(QUICK) $(SUITE) -p $(JOBS) -timeout=120m -skip="^TestMaven|$(call any_of,$(REBUILD_TESTS))" $(FIRST) ./...
-	for module in $(TOOLS); do (cd $$module && $(QUICK) $(SUITE) ./...) || exit 1; done
+	for module in $(TOOLS); do (cd $$module && $(SHORT_SEEDS) $(QUICK) $(SUITE) ./...) || exit 1; done
 
 check: bin/lint
 	@unformatted=$$(gofmt -l .) || exit 1; if [ -n "$$unformatted" ]; then echo "not gofmt-clean: run gofmt -w on"; echo "$$unformatted"; exit 1; fi

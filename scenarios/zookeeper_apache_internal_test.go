@@ -139,7 +139,7 @@ func TestWhatApachesServersCannotDoIsRefused(t *testing.T) {
 }
 
 func TestEachVariantOfTheSweepHappensOnApachesServers(t *testing.T) {
-	slowtest.EndToEnd(t)
+	slowtest.LongOnly(t, "each run starts three JVMs")
 	t.Setenv(apachezk.HomeEnv, "")
 	realproc.Need(t)
 	if _, err := apachezk.ClassPath(); err != nil || apachezk.DebianRelease() != string(wire.Version38) {

@@ -30,7 +30,7 @@ func writesOnApache(t *testing.T) {
 func init() { victims = append(victims, testing.InternalTest{Name: "OnApache", F: writesOnApache}) }
 
 func TestAHuntOnApachesServers(t *testing.T) {
-	slowtest.EndToEnd(t)
+	slowtest.LongOnly(t, "each run starts three JVMs")
 	realproc.Need(t)
 	slowtest.ShortSeeds(t)
 	if _, err := apachezk.ClassPath(); err != nil {

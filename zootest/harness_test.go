@@ -33,6 +33,8 @@ func goTest(test func(*testing.T)) {
 	defer os.Unsetenv("ZOOBREAK_WITHOUT")
 	flag.Set("zoobreak.no-neighbors", "true") // they serve a later replay, and the saved plan is deleted
 	defer flag.Set("zoobreak.no-neighbors", "false")
+	defer flag.Set("test.skip", flag.Lookup("test.skip").Value.String())
+	flag.Set("test.skip", "") // the matcher below takes every pattern for a match
 	passed := false
 	output := printed(func() {
 		passed = testing.RunTests(func(_, _ string) (bool, error) { return true, nil }, []testing.InternalTest{{Name: name, F: test}})

@@ -10,9 +10,9 @@ import (
 
 // javaProject is a user's project, with one checkout's library and a cache of its own.
 type javaProject struct {
-	checkout  *checkout
-	dir       string
-	classPath string
+	checkout   *checkout
+	dir        string
+	classPath  string
 	allWorkers bool // it has the default number of workers, and not one
 }
 

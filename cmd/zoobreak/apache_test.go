@@ -28,6 +28,7 @@ func withApache(t *testing.T) bool {
 }
 
 func TestApacheLosesAnAcknowledgedWrite(t *testing.T) {
+	slowtest.LongOnly(t, "its plan starts three JVMs")
 	if !withApache(t) {
 		return
 	}

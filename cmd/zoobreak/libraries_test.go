@@ -96,6 +96,7 @@ func TestKazoo(t *testing.T) {
 }
 
 func TestCurator(t *testing.T) {
+	slowtest.LongOnly(t, "it trains a class-data archive for each of two commands")
 	slowtest.ShortSeeds(t)
 	l := enterLibrary(t, []string{"/usr/bin/javac", "/usr/share/java/curator-recipes.jar"}, "java", "-cp", "examples.jar", "Latch")
 	if l == nil {

@@ -40,6 +40,7 @@ time.sleep(1000)
 `
 
 func TestOnlyAListenerIsBlamedForReleasingAtLost(t *testing.T) {
+	slowtest.LongOnly(t, "it hunts ten seeds twice, and keeps going")
 	slowtest.ShortSeeds(t)
 	l := enterLibrary(t, []string{"/usr/bin/python3", "/usr/lib/python3/dist-packages/kazoo"})
 	if l == nil {

@@ -66,7 +66,6 @@ var frontEnds = []struct {
 }
 
 func TestEverySettingInEveryFrontEnd(t *testing.T) {
-	slowtest.ShortSeeds(t)
 	if os.Getenv("ZOOBREAK_PLAN") == "none" {
 		for _, row := range settings.Rows {
 			t.Run(row.Name, func(t *testing.T) {

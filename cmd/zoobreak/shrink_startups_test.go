@@ -25,7 +25,7 @@ const failingClient = `public class Fails {
 }`
 
 func TestShrinkingKeepsTheStartUpOfJVMs(t *testing.T) {
-	slowtest.EndToEnd(t)
+	slowtest.LongOnly(t, "it shrinks a plan of JVMs")
 	slowtest.ShortSeeds(t)
 	if _, err := os.Stat("/usr/bin/javac"); err != nil {
 		t.Skip("it needs Debian's JDK")

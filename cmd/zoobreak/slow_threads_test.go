@@ -42,6 +42,7 @@ func (l *libraryTest) findsRace(delays int) string {
 
 // OTHER_JDKS lists the homes of more JDKs.
 func TestSlowThreadsInJava(t *testing.T) {
+	slowtest.LongOnly(t, "it hunts a race in each JDK")
 	slowtest.ShortSeeds(t)
 	l := enterRaces(t, "/usr/bin/javac")
 	if l == nil {

@@ -13,6 +13,7 @@ import (
 )
 
 func TestTheWalletExample(t *testing.T) {
+	slowtest.LongOnly(t, "it hunts a whole example")
 	slowtest.ShortSeeds(t)
 	zoobreak := inCluster(t, "../wallet", "/usr/lib/postgresql/15/bin/postgres", "/usr/lib/python3/dist-packages/psycopg2",
 		"/usr/lib/python3/dist-packages/gunicorn", "/usr/bin/curl")

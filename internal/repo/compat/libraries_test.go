@@ -25,10 +25,15 @@ func projectsPass(t *testing.T, name, path string) {
 		if !r.libraries {
 			continue
 		}
-		dir := r.copyOfSample(t, name)
-		require.NoError(t, os.Symlink(currentTree, filepath.Join(dir, "..", "zoobreak")))
-		require.NoError(t, execute(dir, "bash", "prepare"))
-		command := offline(r.script(filepath.Dir(binary)+":"+path, "run")...)
-		require.NoError(t, execute(dir, command[0], command[1:]...))
+		t.Run(r.commit, func(t *testing.T) {
+			if name == "java" && r != releases[len(releases)-1] {
+				longOnly(t, "each project trains class-data archives")
+			}
+			dir := r.copyOfSample(t, name)
+			require.NoError(t, os.Symlink(currentTree, filepath.Join(dir, "..", "zoobreak")))
+			require.NoError(t, execute(dir, "bash", "prepare"))
+			command := offline(r.script(filepath.Dir(binary)+":"+path, "run")...)
+			require.NoError(t, execute(dir, command[0], command[1:]...))
+		})
 	}
 }

@@ -25,6 +25,14 @@ func need(t *testing.T, what, command string) {
 	}
 }
 
+// longOnly is slowtest.LongOnly, which this module does not import.
+func longOnly(t *testing.T, reason string) {
+	t.Helper()
+	if os.Getenv("LONG_TESTS") == "" {
+		t.Skipf("it is a long test: run make long, or set LONG_TESTS=1\n%s", reason)
+	}
+}
+
 // needProcesses skips a test on a machine that cannot run the samples with real processes.
 func needProcesses(t *testing.T) {
 	t.Helper()
@@ -43,6 +51,9 @@ var firstWithProcesses = releases[2]
 func TestHuntsOfTheReleaseStillFindTheirBugs(t *testing.T) { forEachRelease(t, huntsFindTheirBugs) }
 
 func huntsFindTheirBugs(t *testing.T, r *release) {
+	if r != firstWithProcesses {
+		longOnly(t, "each release adds several hunts")
+	}
 	for rule, files := range r.hunts {
 		for _, file := range files {
 			target := []string{file}

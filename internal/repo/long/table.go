@@ -49,7 +49,7 @@ var fullSizeTests = []row{
 	check("tests-verdicts", 15, `tests ./internal/repo/verdicts`, ofCI),
 	check("tests-tools", 6, `tests ./internal/repo/{exampleplans,licenses,long,pins,suite}
 		for module in internal/repo/{tidy,mutants} bench; do (cd $module; tests ./...); done`, compiler),
-	check("tests-compat", 15, `make compat`, ofCI),
+	check("tests-compat", 20, `java_library; cd internal/repo/compat; tests . -binary $root/bin/zoobreak`, ofCI, maven),
 	check("tests-tier-b", 4, `tier_b
 		tests -run 'AnEngineWhoseCloseFailsGetsANewProcess|WorkloadsFindAnEngineThatDoesNotSync|AStoreOutsideItsServerCannotShow' ./zootest`),
 	check("race", 30, `usual_sizes; E2E_TESTS=1 go test -race '-gcflags=all=-l -c=1 -dwarf=false' -short -timeout=120m $RACE_PACKAGES`, ofCI),

@@ -14,7 +14,7 @@ import (
 
 // The README's scenario file fails as the README shows, and docs/deploys.md takes it to a pass with the commands of CI.
 func TestTheServiceOfTheREADME(t *testing.T) {
-	slowtest.EndToEnd(t)
+	slowtest.LongOnly(t, "it hunts two versions of a service with no setting")
 	t.Parallel()
 	if !netns.Enter(t) {
 		return
@@ -27,7 +27,7 @@ func TestTheServiceOfTheREADME(t *testing.T) {
 	}
 	require.Equal(t, document(t, example+"/service.yaml"), blocksOf(t, "README.md", "yaml")[0])
 	require.Equal(t, commandOf(t, "README.md", "zoobreak hunt"), commandOf(t, page, "zoobreak hunt"))
-	hunt := commandOf(t, page, "zoobreak hunt") + slowtest.Size(" --seeds 1", "")
+	hunt := commandOf(t, page, "zoobreak hunt")
 
 	x.expect(commandOf(t, page, "zoobreak run"), 0, "PASS")
 	out, code := x.sh(hunt)

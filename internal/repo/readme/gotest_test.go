@@ -39,8 +39,11 @@ func TestGoTestOfALock(t *testing.T) {
 	failure(t, out)
 
 	fixTheLock(t, dir)
-	out, err = inModule(t, dir, "test", "-count=1")
-	require.NoError(t, err, out)
+	t.Run("fixed", func(t *testing.T) {
+		slowtest.LongOnly(t, "a pass runs all 100 seeds")
+		out, err := inModule(t, dir, "test", "-count=1")
+		require.NoError(t, err, out)
+	})
 }
 
 func fixTheLock(t *testing.T, dir string) {
@@ -188,9 +191,9 @@ func version(t *testing.T, of string) string {
 }
 
 // moduleEnv is the environment for the go command in such a module. It keeps the caller's GOFLAGS, with which
-// make test turns off go vet: that would analyze every dependency again.
+// make test turns off go vet: that would analyze every dependency again. A hunt near its timeout has no verdict, so it has none.
 func moduleEnv(t *testing.T) []string {
-	return append(slowtest.Env(t, os.Environ()...), "GOFLAGS="+os.Getenv("GOFLAGS")+" -mod=mod", "GOWORK=off")
+	return append(slowtest.Env(t, os.Environ()...), "GOFLAGS="+os.Getenv("GOFLAGS")+" -mod=mod -timeout=0", "GOWORK=off")
 }
 
 func inModule(t *testing.T, dir string, args ...string) (string, error) {

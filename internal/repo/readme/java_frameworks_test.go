@@ -77,7 +77,7 @@ func TestMavenRunsTestNgAlone(t *testing.T) {
 	}
 }
 
-func TestTheBuildsListenersSelectSimulatedTestsOfTestNg(t *testing.T) {
+func TestMavensListenersSelectSimulatedTestsOfTestNg(t *testing.T) {
 	x := projectWithOneFramework(t, "only-testng")
 	if x == nil {
 		return

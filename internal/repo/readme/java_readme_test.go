@@ -13,6 +13,7 @@ import (
 )
 
 func TestMavenRunsTheREADME(t *testing.T) {
+	slowtest.LongOnly(t, "it hunts a JVM twice with no setting")
 	x := mavenProject(t)
 	if x == nil {
 		return
@@ -32,5 +33,5 @@ func TestMavenRunsTheREADME(t *testing.T) {
 	statements := creation.FindAllString(document(t, page), -1)
 	require.Len(t, statements, 2, "the mistake and its fix")
 	x.write(file, strings.Replace(test, statements[0], statements[1], 1))
-	x.expect(commandOf(t, page, "mvn test")+slowtest.Size(" -Dzoobreak.seeds=3", ""), 0, "noOrderIsPlacedTwice")
+	x.expect(commandOf(t, page, "mvn test"), 0, "noOrderIsPlacedTwice")
 }

@@ -72,6 +72,7 @@ func withOtherVersions(pom string) string {
 }
 
 func TestMavenRunsTheJavaTutorial(t *testing.T) {
+	slowtest.LongOnly(t, "it hunts twice with no setting")
 	x := mavenProject(t)
 	if x == nil {
 		return

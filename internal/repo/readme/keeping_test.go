@@ -86,8 +86,8 @@ func TestKeepingATestWithoutAFramework(t *testing.T) {
 }
 
 func TestKeepingATestWithPytest(t *testing.T) {
-	slowtest.EndToEnd(t)
-	parallelWithShortSeedsInCI(t)
+	slowtest.LongOnly(t, "it installs the wheel, and hunts several times")
+	t.Parallel()
 	if !netns.Enter(t) {
 		return
 	}

@@ -29,8 +29,8 @@ func TestTheRecipesPageShowsTheCodeOfTheBenchmark(t *testing.T) {
 
 // The tests of the module bench run the correct forms.
 func TestTheMistakesOfTheRecipesPage(t *testing.T) {
-	parallelWithShortSeedsInCI(t)
-	slowtest.EndToEnd(t)
+	t.Parallel()
+	slowtest.LongOnly(t, "it hunts each mistake")
 	binary := filepath.Join(t.TempDir(), "coord.test")
 	out, err := exec.Command("go", "test", "-C", filepath.Join(root, "bench"), "-c", "-o", binary, "./recipes/coord").CombinedOutput()
 	require.NoError(t, err, "%s", out)

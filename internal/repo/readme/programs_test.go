@@ -103,7 +103,7 @@ func TestFromAProgramToAFinding(t *testing.T) {
 }
 
 func TestASystemOfPrograms(t *testing.T) {
-	slowtest.EndToEnd(t)
+	slowtest.LongOnly(t, "it hunts twice with no setting")
 	t.Parallel()
 	if !netns.Enter(t) {
 		return
@@ -121,7 +121,7 @@ func TestASystemOfPrograms(t *testing.T) {
 	fix := regexp.MustCompile("With `(--.*)` it passes").FindStringSubmatch(document(t, page))[1]
 	x.write("redis.yaml", strings.Replace(redisFile(t), "--appendonly yes", "--appendonly yes "+fix, 1))
 	x.expect(x.commands[1], 0, "not reproduced")
-	x.expect(x.commands[0]+slowtest.Size(" --seeds 1..30", ""), 0, "\nChecked: ")
+	x.expect(x.commands[0], 0, "\nChecked: ")
 }
 
 func TestASystemWithItsOwnClients(t *testing.T) {

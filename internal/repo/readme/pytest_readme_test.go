@@ -13,7 +13,7 @@ import (
 )
 
 func TestPytestRunsTheREADME(t *testing.T) {
-	slowtest.EndToEnd(t)
+	slowtest.LongOnly(t, "it hunts twice with no setting")
 	t.Parallel()
 	if !netns.Enter(t) {
 		return
@@ -33,5 +33,5 @@ func TestPytestRunsTheREADME(t *testing.T) {
 	const pause = "        time.sleep(1)\n"
 	require.Contains(t, document(t, page), "Call `register(zk)` in the loop")
 	x.write(file, strings.Replace(test, pause, pause+"        register(zk)\n", 1))
-	x.expect(pytest+slowtest.Size(" --zoobreak-seeds=3", ""), 0, "1 saved plan and ")
+	x.expect(pytest, 0, "1 saved plan and ")
 }

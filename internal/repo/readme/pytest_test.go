@@ -27,6 +27,9 @@ func TestThePythonPackage(t *testing.T) {
 			if python == "" {
 				t.Skip("OTHER_PYTHON names no second interpreter")
 			}
+			if name == "system" && os.Getenv("OTHER_PYTHON") != "" {
+				slowtest.LongOnly(t, "the other interpreter runs the same tests")
+			}
 			x := openTutorial(t, keepingPage, python+" -c 'import kazoo, pytest'")
 			x.copyIn(pythonPackage)
 			x.expect(python+" -m pytest -q --basetemp=temp tests", 0, " passed")

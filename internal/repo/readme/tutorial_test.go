@@ -14,7 +14,7 @@ import (
 )
 
 func TestTheTutorial(t *testing.T) {
-	slowtest.EndToEnd(t)
+	slowtest.LongOnly(t, "it makes five hunts with no setting")
 	t.Parallel()
 	const page = "docs/tutorial.md"
 	code, diffs := blocksOf(t, page, "go"), blocksOf(t, page, "diff")

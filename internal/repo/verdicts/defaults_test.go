@@ -41,6 +41,7 @@ func TestNoSettingInJUnit(t *testing.T) {
 func (f *frontEnd) checkWithNoSetting(t *testing.T) {
 	p := program{Script: Script{
 		Work: Register, Ending: Closes, GivesUp: Never, Session: 4, Rounds: 6, Clients: 1, Servers: 3,
+		Invariant: f.hasExitCodes, // with a property the command runs a test, as in users' CI, and not ten times its seeds
 		NoSetting: true, SharesNothing: f.isPlainGo,
 	}}
 	site := f.newProject(t, []program{p})

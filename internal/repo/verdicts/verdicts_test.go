@@ -81,7 +81,7 @@ func TestVerdictsOfTheCommand(t *testing.T) {
 }
 
 func TestVerdictsInPytest(t *testing.T) {
-	slowtest.EndToEnd(t)
+	slowtest.LongOnly(t, "it makes a dozen hunts")
 	const crashesAfterItsPeerGaveUp, failsBeforeItConnects = "997207977", "197364385"
 	withProcesses(preparePytest, Killed).check(t, numbers(t, "2,"+crashesAfterItsPeerGaveUp+","+failsBeforeItConnects))
 }
