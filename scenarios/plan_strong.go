@@ -71,7 +71,7 @@ func (s *Scenario) strengthened() *Scenario {
 
 // forSeed returns the scenario that draws the plans of a seed.
 func (s *Scenario) forSeed(seed uint64) *Scenario {
-	if IsStrong(s, seed) {
+	if s = s.onItsRuntime(); IsStrong(s, seed) {
 		return s.strengthened()
 	}
 	return s
@@ -79,7 +79,7 @@ func (s *Scenario) forSeed(seed uint64) *Scenario {
 
 // forTry returns the scenario that draws the plan of a try. The observing runs of a root serve its strong seeds too.
 func (s *Scenario) forTry(t planner.Try) *Scenario {
-	if t.WithoutKills {
+	if s = s.onItsRuntime(); t.WithoutKills {
 		spared := *s
 		spared.Settings.Without = append(slices.Clip(s.Settings.Without), settings.Kills)
 		spared.startsOnce = true

@@ -33,7 +33,7 @@ func (d *draft) threadedHosts() (all []fault.Who) {
 	return slices.DeleteFunc(all, func(who fault.Who) bool { return !s.hasThreads(who) })
 }
 
-// hasThreads reports whether a host runs a real process, or a Go function in tier B.
+// hasThreads reports whether a host runs a real process, or a Go function on the deterministic runtime.
 func (s *Scenario) hasThreads(who fault.Who) bool {
 	var kind *resolved.Kind
 	if who.Index > 0 && who == fault.Client(who.Index) {
@@ -41,5 +41,5 @@ func (s *Scenario) hasThreads(who fault.Who) bool {
 	} else {
 		kind = s.service().serverKind(max(who.Index, -who.Index))
 	}
-	return kind != nil && kind.Controlled
+	return kind != nil && s.inWorker(kind).Controlled
 }

@@ -62,6 +62,8 @@ type Options struct {
 	ReviveKilled bool
 	// EraseData makes this a control run too. It ends by erasing the servers, and warns if a ready workload does not notice.
 	EraseData bool
+	// Resets makes it a control run that resets the variables of Scenario.GoMemory.
+	Resets Resets
 	// Hasty shortens long waits after the faults. A program that is only slow may then fail, so the verdict must not be reported.
 	Hasty bool
 	// Variation makes this a control run for a question of an earlier one.
@@ -69,6 +71,12 @@ type Options struct {
 	// Questions, if set, gets what the run leaves open, before Judged is called. The caller then makes the control runs.
 	Questions *Questions
 }
+
+// Resets says when a control run resets the package variables of Go guests.
+type Resets = runner.Resets
+
+// The values of Resets.
+const ResetAtKills, ResetAlways = runner.ResetAtKills, runner.ResetAlways
 
 // Run runs a plan and judges what it saw. Clean reports whether this process may run
 // another: guests that cannot be wound down stay in it.
@@ -94,7 +102,7 @@ func (b *binding) run(o Options, archives deployment.Archives, v *view.View) (ou
 		Observing: b.observing(o.Observer), EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return b.newService(o, a) },
 	}
 	options.KeepRunning = p.KeepRunning
-	options.Hasty = o.Hasty
+	options.Hasty, options.Memory, options.Resets = o.Hasty, b.scenario.GoMemory, o.Resets
 	options.Judged = func(out *outcome.Outcome) {
 		b.scenario.closeLedger(out) // the runner adds the warnings that depend on the verdict
 		o.Questions.Cache = suspectCache(v, p, o, out)

@@ -76,6 +76,9 @@ func (b *binding) checkers() *CheckerSet {
 		set.service = append(set.service, optional.Checker{Checker: runchecks.BusyThreads(b.signatureRoles())})
 		set.always = append(set.always, runchecks.Processes(b.rules, s.System.Dependencies(), b.signatureRoles()))
 	}
+	if !b.kind.commands && b.kind.guests.HasInProcess() && !b.rules.ExitsEndTheWorker {
+		set.service = append(set.service, runchecks.GoExits(b.signatureRoles()))
+	}
 	if service.Watch != nil {
 		set.always = append(set.always, &watchChecker{start: service.Watch, world: p.world()})
 	}

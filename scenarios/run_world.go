@@ -90,7 +90,7 @@ func (s *Scenario) commandsForRunner() (all []resolved.Role) {
 func (r Role) forRunner() resolved.Role {
 	role := resolved.Role{
 		Name: r.Name, Count: r.Count, Kind: r.kind(), Run: r.Run, RunOps: r.RunOps,
-		Disk: r.Disk && r.admitDisk() == nil, SyncCommitsName: r.SyncCommitsName,
+		Disk: r.Disk && r.admitDisk(r.kind()) == nil, SyncCommitsName: r.SyncCommitsName,
 	}
 	if c := r.Command; c != nil {
 		role.Command = &resolved.Command{Args: c.Args, Env: c.Env, Dir: c.Dir, Files: c.Files, Containers: c.Containers}

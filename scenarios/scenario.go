@@ -12,6 +12,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
+	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
@@ -48,12 +49,22 @@ type Scenario struct {
 	// GoFailures is set if the clients are real processes of a Go test. It returns the failed assertions and data races of a run.
 	GoFailures func(*history.Log) *outcome.Finding
 
+	// GoMemory, if set, watches the variables that its Go guests can reach.
+	GoMemory runner.Memory
+
+	// ExactWorkers says that this program only draws and reports, and that workers on the deterministic runtime make the runs.
+	ExactWorkers bool
+
 	// IsSecondForm is set in a Go test's scenario with clients that are processes, if the test also has one without them.
 	// Both have the same name, and the same workers.
 	IsSecondForm bool
+	// HasSecondForm is set in that other scenario, if a seed may run in the second form too.
+	HasSecondForm bool
 
 	added       patterns.Story // the Story as AddStory alone would have made it
 	killsGuests bool           // KillGuests was called
+	// assumesControl says that Faults has those of the servers' processes, although the runtime may turn out to lack them.
+	assumesControl bool
 	// These are set only in the copy that draws a plan: of a strong seed, of a test that cannot start twice, and of an upgrade.
 	isStrong, startsOnce, startsPrevious bool
 

@@ -172,7 +172,7 @@ func (b *binding) admitRoles() error {
 		return fmt.Errorf("guest_servers is %t, and must be %t for scenario %s", p.GuestServers, b.kind.guestServers, s.Name)
 	}
 	for _, r := range slices.Concat(service.Roles, s.Roles) {
-		if err := r.admitDisk(); err != nil {
+		if err := r.admitDisk(s.inWorker(cmp.Or(r.kind(), resolved.InProcess))); err != nil {
 			return err
 		}
 	}
@@ -204,13 +204,13 @@ func (b *binding) admitRoles() error {
 		return fmt.Errorf("servers is %d and clients is %d; the roles of scenario %s have %d and %d", p.Servers, p.Clients, s.Name, servers, clients)
 	}
 	if slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return b.needsControl(c) }) {
-		return errors.New("faults: guests can be killed, paused or given wrong clocks only on the deterministic runtime; run the test with zoobreak test")
+		return errors.New("faults: guests can be killed, paused or given wrong clocks only on the deterministic runtime")
 	}
 	return nil
 }
 
 // admitDisk says why the role cannot have the disk that it asks for.
-func (r Role) admitDisk() error {
+func (r Role) admitDisk(kind *resolved.Kind) error {
 	switch {
 	case !r.Disk && r.SyncCommitsName:
 		return fmt.Errorf("role %q sets SyncCommitsName and has no Disk", r.Name)
@@ -218,8 +218,8 @@ func (r Role) admitDisk() error {
 		return nil
 	case !guestfs.Supported:
 		return fmt.Errorf("role %q has a Disk, which is simulated on linux/amd64 and linux/arm64 only; run the test in a Linux container", r.Name)
-	case !cmp.Or(r.kind(), resolved.InProcess).Controlled: // a role without a program may run Scenario.Guest
-		return fmt.Errorf("role %q has a Disk, which is simulated only on the deterministic runtime; run the test with zoobreak test", r.Name)
+	case !cmp.Or(kind, resolved.InProcess).Controlled: // a role without a program may run Scenario.Guest
+		return fmt.Errorf("role %q has a Disk, which is simulated only on the deterministic runtime", r.Name)
 	}
 	return nil
 }
@@ -236,7 +236,7 @@ func (b *binding) admitOptional() error {
 		case err != nil:
 			return fmt.Errorf("faults[%d]: %w", i, err)
 		case c.Kind == fault.SlowThread && !s.hasThreads(c.Who):
-			return fmt.Errorf("faults[%d]: %s: that needs a real process, or a Go program under zoobreak test", i, c)
+			return fmt.Errorf("faults[%d]: %s: that needs a real process, or a Go program on the deterministic runtime", i, c)
 		case c.Kind == fault.LostReply && (!p.hasNoService() || c.Who != fault.Client(1)):
 			return fmt.Errorf("faults[%d]: %s: that needs client 1 of an existing test (--no-ensemble); elsewhere use a reset on replying", i, c)
 		case c.Kind == fault.Hold, c.Kind == fault.QuietEnd, c.Kind == fault.SlowThread:
@@ -259,7 +259,7 @@ func (b *binding) admitCrashPoints() error {
 	case len(b.kind.guests) == 0:
 		return fmt.Errorf("faults: crash points are in guests, and scenario %s has none", b.scenario.Name)
 	case !slices.ContainsFunc(b.kind.guests, func(k *resolved.Kind) bool { return k.Controlled }):
-		return errors.New("faults: crash points exist only on the deterministic runtime; run the test with zoobreak test")
+		return errors.New("faults: crash points exist only on the deterministic runtime")
 	}
 	return nil
 }
@@ -269,14 +269,14 @@ func (b *binding) admitToClients(c fault.Clause) error {
 	s := b.scenario
 	kinds := slices.Clone(b.kind.clients)
 	if i := namedClient(c); i > 0 {
-		kinds = slices.DeleteFunc(kinds, func(k *resolved.Kind) bool { return k != s.clientKind(i) })
+		kinds = slices.DeleteFunc(kinds, func(k *resolved.Kind) bool { return k != s.inWorker(s.clientKind(i)) })
 	}
 	switch {
 	case len(kinds) == 0 || !c.NeedsOwnClient() || c.Kind == fault.SlowThread || c.Kind.IsGraceful():
 	case !slices.Contains([]fault.Kind{fault.Pause, fault.SlowCPU, fault.Stop}, c.Kind) && !slices.Contains(patterns.CrashKinds, c.Kind) && !slices.Contains(defaults.ClockKinds, c.Kind):
 		return fmt.Errorf("%s cannot happen to the clients of scenario %s: they are guests, which can only be paused, slowed, killed, or given network and clock faults", c.Kind, s.Name)
 	case !kinds.Controlled():
-		return fmt.Errorf("%s can happen to the clients of scenario %s only under zoobreak test: they are guests, and the stock Go runtime can neither pause them nor change their clocks", c.Kind, s.Name)
+		return fmt.Errorf("%s can happen to the clients of scenario %s only on the deterministic runtime: they are guests, and the stock Go runtime can neither pause them nor change their clocks", c.Kind, s.Name)
 	}
 	return nil
 }
@@ -299,11 +299,11 @@ func (b *binding) needsControl(c fault.Clause) bool {
 	case i.Can&fault.Own == 0:
 		return false
 	case namedClient(c) > 0:
-		return !resolved.Kinds{b.scenario.clientKind(namedClient(c))}.Controlled()
+		return !resolved.Kinds{b.scenario.inWorker(b.scenario.clientKind(namedClient(c)))}.Controlled()
 	case c.NeedsOwnClient():
 		return !b.kind.clients.Controlled()
 	case c.Who.Kind == "server":
-		return !resolved.Kinds{service.serverKind(c.Who.Index)}.Controlled()
+		return !resolved.Kinds{b.scenario.inWorker(service.serverKind(c.Who.Index))}.Controlled()
 	}
 	return !b.kind.servers.Controlled()
 }

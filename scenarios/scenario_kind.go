@@ -33,7 +33,20 @@ func (s *Scenario) systemKind() systemKind {
 		k.guests = append(k.guests, k.probe)
 	}
 	k.guests = append(k.guests, k.servers...)
+	for _, kinds := range []resolved.Kinds{k.servers, k.clients, k.guests} {
+		for i := range kinds {
+			kinds[i] = s.inWorker(kinds[i])
+		}
+	}
 	k.guestClients, k.commands = len(k.clients) > 0, k.guests.HasRealProcesses()
+	return k
+}
+
+// inWorker returns a kind as the workers of the scenario have it.
+func (s *Scenario) inWorker(k *resolved.Kind) *resolved.Kind {
+	if k == resolved.InProcess && s.ExactWorkers {
+		return resolved.InExactWorker
+	}
 	return k
 }
 

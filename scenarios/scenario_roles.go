@@ -27,8 +27,8 @@ type Role struct {
 	RunOps Program
 	// Command replaces Run by a program in any language, which runs as a real process.
 	Command *Command
-	// Disk gives each process a simulated disk at p.Dir(), and makes all other paths read-only. It needs tier B on
-	// Linux. Without it a guest uses the real file system.
+	// Disk gives each process a simulated disk at p.Dir(), and makes all other paths read-only. It needs Linux.
+	// Without it a guest's files meet no faults.
 	Disk bool
 	// SyncCommitsName makes the disk behave as ext4 does in its default mode: the sync of a new file persists its name
 	// too, and names and appends survive a power loss in order. By default it promises only what POSIX does.
@@ -67,8 +67,8 @@ func (s *Service) serverKind(server int) *resolved.Kind {
 }
 
 // Cluster is a world of a custom service whose servers are guests, and of its clients. Faults are drawn for the duration,
-// with lengths around the timeout at which the service gives a peer up. The network fails in every way; in tier B
-// servers are also killed, lose power and pause. Production is set.
+// with lengths around the timeout at which the service gives a peer up. The network fails in every way, and except on the stock
+// Go runtime, servers are killed, lose power and pause. Production is set.
 func Cluster(service *Service, timeout, duration time.Duration, clients ...Role) *Scenario {
 	own := *service
 	own.Checkers = append(slices.Clip(own.Checkers), checkers.Effects(), checkers.FencedEffects(), checkers.Belief())
@@ -96,14 +96,12 @@ func Cluster(service *Service, timeout, duration time.Duration, clients ...Role)
 	if s.Servers >= 3 {
 		s.Faults.Kinds = append(s.Faults.Kinds, fault.Bridge, fault.Ring)
 	}
-	if kindsOf(own.Roles).Controlled() {
-		if s.Servers+s.Clients < 2 { // a lone server has no peer to be partitioned from, so such a run would be vacuous
-			s.Faults.Kinds = nil
-		}
-		s.Faults.Kinds = append(s.Faults.Kinds, fault.Kill, fault.Restart, fault.PowerLoss, fault.Pause)
-		if own.guestServers() {
-			addServerFaults(&s.Faults, own.Roles)
-		}
+	if s.Servers+s.Clients < 2 { // a lone server has no peer to be partitioned from, so such a run would be vacuous
+		s.Faults.Kinds = nil
+	}
+	s.Faults.Kinds, s.assumesControl = append(s.Faults.Kinds, processFaults...), true
+	if own.guestServers() {
+		addServerFaults(&s.Faults, own.Roles)
 	}
 	if s.probeKind() != nil {
 		s.Checkers = []checkers.Checker{runchecks.Recovers()}

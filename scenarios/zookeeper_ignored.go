@@ -6,7 +6,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/warnings"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // This file warns of the knobs and modes of a plan that have no effect in its scenario.
@@ -143,8 +142,8 @@ func (s *Scenario) whyNoHostNames() string {
 	switch {
 	case !s.servesGuests():
 		return "it is for programs that use ZooKeeper"
-	case !s.systemKind().commands && !guest.Exact:
-		return "under plain go test, a library would ask a real name server; run the test with zoobreak test"
+	case !s.systemKind().commands && !s.Exact():
+		return "on the stock Go runtime, a library would ask a real name server"
 	case s.System.Ensemble() == 0 && s.roleHosts()["zk"] != nil:
 		return "a role called zk has the names of the servers"
 	}

@@ -1,19 +1,28 @@
 package zootest
 
 import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
 	"runtime"
 	"strconv"
 	"strings"
+	"testing"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
+	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
-// stopBefore runs a plan in this very process, up to an event, and stops there: in the debugger that this process has, or else
-// with the stack of everybody who is in the simulated world. Virtual time stands still for as long as somebody looks.
+// stopBefore runs a plan up to an event, and stops there: in the debugger that this process has, or else with the stacks of all
+// programs. Virtual time stands still for as long as somebody looks.
 func (h *goTest) stopBefore(event string) {
 	h.t.Helper()
 	n, err := strconv.ParseUint(event, 10, 64)
@@ -24,9 +33,71 @@ func (h *goTest) stopBefore(event string) {
 	plan := h.planToLookAt()
 	if h.settings.Processes {
 		h.t.Fatal("zootest: -zoobreak.break cannot stop this plan, because its clients are processes: " +
-			"read the report's timeline, or move the plan away and let zoobreak test find the bug again")
+			"read the report's timeline, or find the bug again with -zoobreak.processes=false")
 	}
-	var stacks string
+	run := h.runUntil
+	if h.copy != "" {
+		run = h.runInCopy
+	}
+	text, err := run(breakpoint{plan.JSON(), n})
+	refuse(h.t, "break", err)
+	h.t.Log(text)
+}
+
+// breakpoint is a request to stop before an event of a plan.
+type breakpoint struct {
+	Plan  json.RawMessage
+	Event uint64
+}
+
+// runInCopy gives a worker a file with the breakpoint, which that replaces by the result.
+func (h *goTest) runInCopy(b breakpoint) (string, error) {
+	a := h.assignment
+	a.Break = filepath.Join(h.t.TempDir(), "breakpoint")
+	request, _ := json.Marshal(b) // the plan is JSON
+	if err := os.WriteFile(a.Break, request, 0o600); err != nil {
+		return "", err
+	}
+	ended := h.pool.RunIdle(a.variable())
+	result, err := os.ReadFile(a.Break)
+	if ended != nil && !bytes.Equal(result, request) {
+		return "", errors.New(string(result))
+	}
+	return string(result), cmp.Or(ended, err)
+}
+
+// serveBreakpoint is the other side of runInCopy. It does not return.
+func (h *goTest) serveBreakpoint() {
+	var b breakpoint
+	request, err := os.ReadFile(assigned.Break)
+	if cmp.Or(err, json.Unmarshal(request, &b)) != nil {
+		os.Exit(1)
+	}
+	text, err := h.runUntil(b)
+	if err != nil {
+		text = err.Error()
+	}
+	if cmp.Or(err, os.WriteFile(assigned.Break, []byte(text), 0o600)) != nil {
+		os.Exit(1)
+	}
+	os.Exit(0)
+}
+
+// refuseDebugger is for a debugger that is attached to the stock binary, in which no run happens.
+func (blueprint) refuseDebugger(t *testing.T) {
+	t.Helper()
+	if *breakFlag != "" && !guest.Exact && guest.Traced() && os.Getenv(self.TierEnv) == "" {
+		t.Fatal(`zootest: -zoobreak.break: to stop in a debugger, start that in a shell that has run: eval "$(zoobreak env)"`)
+	}
+}
+
+// runUntil makes the run in this very process.
+func (h *goTest) runUntil(b breakpoint) (string, error) {
+	plan, err := scenarios.ParsePlan(b.Plan)
+	if err != nil {
+		return "", err
+	}
+	n, stacks := b.Event, ""
 	out, _ := scenarios.Run(h.scenario, plan, scenarios.Options{Until: n - 1, Trace: true, Judged: func(*outcome.Outcome) {
 		if guest.Traced() {
 			runtime.Breakpoint() // the event comes next: look at the other goroutines
@@ -35,9 +106,9 @@ func (h *goTest) stopBefore(event string) {
 	}})
 	last := out.Trace[max(0, len(out.Trace)-5):]
 	if out.Events < n-1 {
-		h.t.Fatalf("zootest: -zoobreak.break: the run has only %d events", out.Events)
+		return "", fmt.Errorf("the run has only %d events", out.Events)
 	}
-	h.t.Logf("before event %d, after\n%s\n\n%s", n, printable.Lines(strings.Join(last, "\n")), stacks)
+	return fmt.Sprintf("before event %d, after\n%s\n\n%s", n, printable.Lines(strings.Join(last, "\n")), stacks), nil
 }
 
 // planToLookAt is the one that is given, or that of the seed that is.

@@ -2,38 +2,53 @@ package zootest
 
 import (
 	"fmt"
-	"os/exec"
 	"path/filepath"
-	"slices"
 	"sync/atomic"
 
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/regression"
-	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/zootest/internal/testcache"
 )
 
+// inputLogs are the files in which workers list what their runs have read.
+type inputLogs struct {
+	dir   string // empty if the result is not cached
+	count atomic.Int64
+}
+
+func (l *inputLogs) file(worker int64) string { return filepath.Join(l.dir, fmt.Sprint(worker)) }
+
 // logInputs makes the workers' files and variables count for go test's cache.
-func (h *goTest) logInputs(command func() *exec.Cmd) func() *exec.Cmd {
+func (h *goTest) logInputs() {
 	if !testcache.Enabled() || !h.cacheable() {
 		h.warnIfCached(testcache.Disable())
-		return command
+		return
 	}
-	dir := h.t.TempDir()
-	var workers atomic.Int64
-	logOf := func(worker int64) string { return filepath.Join(dir, fmt.Sprint(worker)) }
+	h.inputLogs.dir = h.t.TempDir()
 	h.t.Cleanup(func() {
 		var logs []string
-		for n := range workers.Load() {
-			logs = append(logs, logOf(n+1))
+		for n := range h.inputLogs.count.Load() {
+			logs = append(logs, h.inputLogs.file(n+1))
 		}
 		h.warnIfCached(testcache.Relay(logs, packageDir))
 	})
-	return func() *exec.Cmd {
-		c := command()
-		c.Args = slices.Insert(c.Args, 1, "-"+testcache.LogFlag+"="+logOf(workers.Add(1)))
-		return c
+}
+
+func (h *goTest) nextInputLog() string {
+	if h.inputLogs.dir == "" {
+		return ""
 	}
+	return h.inputLogs.file(h.inputLogs.count.Add(1))
+}
+
+// recordInputs is for a worker. The function that it returns writes the log; without one the result is not cached.
+func recordInputs() (write func()) {
+	if assigned.InputLog == "" {
+		return func() {}
+	}
+	r := new(testcache.Recorder)
+	hookInputs(r.Record)
+	return func() { _ = r.WriteLog(assigned.InputLog, packageDir) }
 }
 
 func (h *goTest) warnIfCached(err error) {
@@ -43,7 +58,7 @@ func (h *goTest) warnIfCached(err error) {
 }
 
 // cacheable reports whether the logs of workers can have all inputs of the hunt. They lack those of real processes, and the
-// fresh seeds of -zoobreak.for. In tier B the lock and the writes of a log would be part of the run, and change its replay.
+// fresh seeds of -zoobreak.for. A worker on the stock runtime has no log.
 func (h *goTest) cacheable() bool {
-	return !guest.Exact && h.settings.For == 0 && len(h.scenario.Commands()) == 0
+	return h.noCopy == nil && h.settings.For == 0 && len(h.scenario.Commands()) == 0
 }

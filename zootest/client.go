@@ -104,7 +104,7 @@ func (c *client) report() {
 		c.link.Tell(goclient.Message{Warning: &w})
 	}
 	if f := recording.misuse.Swap(nil); f != nil {
-		c.link.Tell(goclient.Message{Refused: &history.SetupError{Kind: misusedZootest, Cause: "cannot go on: " + f.Message}})
+		c.link.Tell(goclient.Message{Refused: &history.SetupError{Kind: guest.Misused, Cause: "cannot go on: " + f.Message}})
 	}
 	c.reportRace()
 	log := c.readLog()[c.polled:]
@@ -117,9 +117,6 @@ func (c *client) report() {
 		}
 	}
 }
-
-// misusedZootest is the kind of set-up error that stands for the finding misuse.
-const misusedZootest history.SetupKind = "misuse"
 
 func (c *client) reportRace() {
 	if !gotest.Raced() {

@@ -3,7 +3,6 @@ package zootest
 import (
 	"cmp"
 	"math/rand/v2"
-	"slices"
 	"testing"
 	"time"
 
@@ -11,7 +10,6 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios/settings"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // Role is a number of processes that run one program.
@@ -20,15 +18,10 @@ type Role = scenarios.Role
 // Command is a program that a Role runs as a real process.
 type Command = scenarios.Command
 
-// controlled reports whether the processes of the roles can be killed and paused, and can have disks and wrong clocks.
-func controlled(roles ...Role) bool {
-	return guest.Exact || !slices.ContainsFunc(roles, func(r Role) bool { return r.Command == nil })
-}
-
 // Cluster is a world of your own servers and their clients, with no ZooKeeper in it.
 type Cluster struct {
 	// Servers start first. Each runs until p.Context() ends, which is when the run does. One that returns earlier has
-	// exited, and in tier B is restarted a second later. It calls p.Leads so that faults can aim at the leader.
+	// exited, and is restarted a second later. It calls p.Leads so that faults can aim at the leader.
 	Servers []Role
 	// Clients start 500ms later, and return soon after p.Running() is false.
 	Clients []Role
@@ -47,14 +40,14 @@ type Cluster struct {
 	Duration time.Duration // virtual time in which faults happen; default 10s
 	Settle   time.Duration // in which the service must then recover; default 10s, or 10 Timeouts if that is longer
 
-	ServerClocks bool // in tier B, the clocks of servers also run fast or slow, stop, and are set
-	ClientPauses bool // in tier B, clients pause too
-	ClientKills  bool // in tier B, clients are killed or lose power too, and run again
+	ServerClocks bool // the clocks of servers also run fast or slow, stop, and are set
+	ClientPauses bool // clients pause too
+	ClientKills  bool // clients are killed or lose power too, and run again
 	DiskErrors   bool // the disks of servers fail with EIO and ENOSPC; a server that then exits or panics is restarted
-	ClientClocks bool // in tier B, the clocks of clients fail too
+	ClientClocks bool // the clocks of clients fail too
 	DiskDamage   bool // files of one minority of the servers are corrupted, or their disks wiped; such a server may exit or panic
 
-	ClientSlowness bool // in tier B, clients become slow too
+	ClientSlowness bool // clients become slow too
 }
 
 // Scenario returns the cluster as a scenario, to be changed and given to HuntScenario.
@@ -77,34 +70,18 @@ func (c Cluster) Scenario() *scenarios.Scenario {
 	return s
 }
 
-// settings returns those of the fields, without the faults that this tier does not have.
+// settings returns those of the fields.
 func (c Cluster) settings() settings.Settings {
 	x := settings.Settings{Session: c.Timeout, Duration: c.Duration, Settle: c.Settle}
-	clients := len(c.Clients) > 0 && controlled(c.Clients...)
+	clients := len(c.Clients) > 0
 	x.AddIf(c.ClientPauses && clients, settings.Pauses)
 	x.AddIf(c.ClientKills && clients, settings.Kills)
 	x.AddIf(c.ClientClocks && clients, settings.Clocks)
 	x.AddIf(c.ClientSlowness && clients, settings.Slowness)
-	x.AddIf(c.ServerClocks && controlled(c.Servers...), settings.ServerClocks)
+	x.AddIf(c.ServerClocks, settings.ServerClocks)
 	x.AddIf(c.DiskDamage, settings.DiskDamage)
 	x.AddIf(c.DiskErrors, settings.DiskErrors)
 	return x
-}
-
-// lostModes returns the fields that ask for faults which this tier does not have.
-func (c Cluster) lostModes() (fields []string) {
-	add := func(field string, isLost bool) {
-		if isLost {
-			fields = append(fields, field)
-		}
-	}
-	sparesClients := !controlled(c.Clients...)
-	add("ClientPauses", c.ClientPauses && sparesClients)
-	add("ClientKills", c.ClientKills && sparesClients)
-	add("ClientClocks", c.ClientClocks && sparesClients)
-	add("ClientSlowness", c.ClientSlowness && sparesClients)
-	add("ServerClocks", c.ServerClocks && !controlled(c.Servers...))
-	return fields
 }
 
 func (c Cluster) rebuild(x settings.Settings) (*scenarios.Scenario, error) {
@@ -112,29 +89,23 @@ func (c Cluster) rebuild(x settings.Settings) (*scenarios.Scenario, error) {
 	return c.Scenario(), nil
 }
 
-// HuntCluster is Hunt for servers of your own. The network fails in every way, and in tier B servers are also killed,
+// HuntCluster is Hunt for servers of your own. The network fails in every way, and servers are killed,
 // lose power, pause and become slow. Clients record what they saw with p.Invoke, for the checkers that Judge adds.
 func HuntCluster(t *testing.T, c Cluster, options ...Option) {
 	t.Helper()
 	if err := c.check(); err != nil {
 		t.Fatal("zootest: ", err)
 	}
-	roles := slices.Concat(c.Servers, c.Clients)
 	if c.Workload != nil {
 		if err := c.Workload.admit(); err != nil {
 			t.Fatal("zootest: Workload: ", err)
 		}
-		roles = slices.Concat(roles, c.withWorkload().Servers)
 	}
 	s := c.Scenario()
-	if slices.ContainsFunc(roles, func(r Role) bool { return r.Disk && !controlled(r) }) {
-		blueprint{scenario: s, options: options}.refuse(t, onlyInTierB("Disk", "a role has a Disk, which plain go test does not simulate"))
-	}
-	if err := s.Admit(s.Draw(1)); err != nil {
+	withAllFaults := *s
+	withAllFaults.ExactWorkers = true
+	if err := withAllFaults.Admit(withAllFaults.Draw(1)); err != nil {
 		t.Fatal("zootest: ", err)
 	}
-	if !controlled(s.Service.Roles...) {
-		t.Log("zootest: only the network fails under plain go test: run this test with zoobreak test to also kill and pause servers")
-	}
-	blueprint{scenario: s, rebuild: c.rebuild, options: options, lostModes: c.lostModes()}.hunt(t)
+	blueprint{scenario: s, rebuild: c.rebuild, options: options}.hunt(t)
 }

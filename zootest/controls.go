@@ -11,7 +11,7 @@ func NoFaults() Option { return func(h *goTest) { h.settings.NoFaults = true } }
 func Thorough() Option { return Setting("with", settings.Thorough) }
 
 // SlowThreads lets one thread of a program be late by tens of milliseconds while its others run, which shows races inside one
-// process. Goroutines get that only under zoobreak test. See docs/threads.md.
+// process. See docs/threads.md.
 func SlowThreads() Option { return Setting("with", settings.Threads) }
 
 // Strict makes a finding of each note about the program, such as a program that gives up after a long outage.

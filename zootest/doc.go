@@ -24,11 +24,11 @@
 // Each of 100 seeds draws a plan of faults, and checkers examine the history of its run. If a rule is violated, the test
 // fails with a timeline, and saves a shrunk plan under testdata/zoobreak. Commit that plan: it runs first from then on.
 //
-// Under plain go test the clients share one process, where a replay can occasionally differ. On Linux some strong seeds also run
-// with each client in a process of its own, which can be killed and paused. A test that works only so, because a library dials by
-// itself, has package state or stalls on a mutex, runs 40 seeds as processes. One whose clients share memory stays in one process.
+// The runs happen in a copy of the test binary, which Hunt builds on a deterministic runtime and keeps in the user's cache. There
+// the seed also schedules goroutines, and clients can be killed and paused. The first build compiles the standard library again.
 //
-// Under "zoobreak test" the seed also schedules goroutines, so runs in one process are deterministic, and have kills and pauses.
+// The clients share one process. On Linux each gets its own where that matters: after a kill, if the runs change a package
+// variable of your module, and in all runs, if a library's state needs that. Clients that share a captured variable are never split.
 //
 // # What a program calls
 //
@@ -92,8 +92,8 @@
 //	-zoobreak.strategy    a search strategy, such as portfolio; seeds are then run numbers
 //	-zoobreak.break       with a plan or a seed: stop before this event, in the debugger if attached
 //	-zoobreak.processes   true or false: whether each client has a process of its own, in all seeds
-//	-zoobreak.exact       fail unless the test runs under zoobreak test
-//	-zoobreak.schedule    the goroutine order under zoobreak test
+//	-zoobreak.exact       fail unless runs are deterministic
+//	-zoobreak.schedule    the goroutine order
 package zootest
 
 // Owns: the entry points for go test, their flags, the saved plans of tests, and annotations for CI.

@@ -4,11 +4,9 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"os/exec"
 	"slices"
 	"strings"
 	"sync"
-	"testing"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -24,33 +22,30 @@ import (
 // alike. They have a worker of their own, and none of their findings is reported.
 type firstRuns struct {
 	*goTest
-	own      *worker.Pool
-	close    func()
-	captures func() *captures
+	own   *worker.Pool
+	close func()
 	// asProcesses makes that run once. Its error is the reason why it has no verdict.
 	asProcesses func() (*outcome.Outcome, error)
 
-	inProcess  *outcome.Outcome // nil if that run could not be made
-	neverDials bool             // the program only reads the addresses of the servers
+	inProcess  *outcome.Outcome
+	neverDials bool // the program only reads the addresses of the servers
 }
 
 // obstacle keeps the clients of a test from sharing a process.
 type obstacle struct {
-	text    string // completes "because"
-	ofState bool   // it is package state
+	text string // completes "because"
 }
 
 var ownDialer = &obstacle{text: "the program dials by itself, and so reaches no simulated server from one process"}
 
-func (h *goTest) newFirstRuns(workers func() *exec.Cmd) *firstRuns {
-	r := &firstRuns{goTest: h, own: newPool(1, workers)}
+func (h *goTest) newFirstRuns(flags ...string) *firstRuns {
+	r := &firstRuns{goTest: h, own: newPool(1, h.command(flags...))}
 	r.own.Deadline, r.own.NoAudits = h.pool.Deadline, true
 	stop := h.announceLongRun("the first run")
 	r.close = func() {
 		stop()
 		r.own.Close()
 	}
-	r.captures = sync.OnceValue(func() *captures { return capturesOf(h.program) })
 	r.asProcesses = sync.OnceValues(r.runAsProcesses)
 	return r
 }
@@ -78,22 +73,42 @@ func (r *firstRuns) runAsProcesses() (*outcome.Outcome, error) {
 	return o, nil
 }
 
-// obstacleToOneProcess returns nil unless the test works only as processes.
-func (r *firstRuns) obstacleToOneProcess() *obstacle {
-	o, err := r.own.RunFresh(calmTrial(r.together))
+// runInOneProcess reports whether that run could be made. If not, the hunt meets the same cause.
+func (r *firstRuns) runInOneProcess(together *scenarios.Scenario) bool {
+	o, err := r.own.RunFresh(calmTrial(together))
 	if errors.Is(err, trial.ErrDeadline) { // the run may hang, and there is no time for another
 		r.t.Fatalf("zootest: %v", err)
 	}
-	if err != nil || o.Setup != nil { // the hunt meets that too
+	if err != nil || o.Setup != nil {
+		return false
+	}
+	r.inProcess, r.changed, r.reachesTest = o, o.Memory, o.Memory.ReachesTest
+	return true
+}
+
+// lookForSharing finds out what the clients of a test that asks for processes would share without them.
+func (h *goTest) lookForSharing(b blueprint) {
+	together, err := b.fitted(h.t, processesEntry(false))
+	if err != nil {
+		return
+	}
+	runs := h.newFirstRuns("-zoobreak." + processesSetting + "=false")
+	defer runs.close()
+	runs.runInOneProcess(together.scenario)
+}
+
+// obstacleToOneProcess returns nil unless the test is to run only as processes.
+func (r *firstRuns) obstacleToOneProcess() *obstacle {
+	if !r.runInOneProcess(r.together) || r.changed.Captured {
 		return nil
 	}
-	r.inProcess = o
+	o := r.inProcess
 	cause, isCertain := limitOfOneProcess(o), true
 	if cause == nil {
 		cause, isCertain = r.suspectState(), false
 	}
-	mayDialByItself := dialsOutside(o) || len(o.Findings()) > 0 && !hasDialed(o) // the second may have its addresses in its source
-	if cause == nil && !mayDialByItself {
+	mayDialByItself := r.noCopy != nil && (dialsOutside(o) || len(o.Findings()) > 0 && !hasDialed(o)) // its source may have the addresses
+	if cause == nil && !mayDialByItself && !r.prefersProcesses() {
 		return nil
 	}
 	apart, err := r.asProcesses()
@@ -104,22 +119,14 @@ func (r *firstRuns) obstacleToOneProcess() *obstacle {
 		return ownDialer
 	}
 	r.neverDials = dialsOutside(o)
-	capturesLocals := r.capturesLocals()
-	fails := len(hunt.NotAccepted(apart, r.test.Patterns())) > 0
-	if fails && capturesLocals || !isCertain && (fails || capturesLocals) {
+	failures := hunt.NotAccepted(apart, r.test.Patterns())
+	switch {
+	case cause != nil && (isCertain || len(failures) == 0):
+		return cause
+	case !r.prefersProcesses() || slices.ContainsFunc(failures, func(f outcome.Finding) bool { return !breaks(o, f.Rule) }):
 		return nil
 	}
-	return cause
-}
-
-// capturesLocals reports whether the clients share a variable of a function. That is on purpose, so they may fail without it.
-func (r *firstRuns) capturesLocals() bool {
-	return !r.captures().areOfPackage(r.captures().misleading())
-}
-
-func hasMetPackageState(o *outcome.Outcome) bool {
-	cause := limitOfOneProcess(o)
-	return cause != nil && cause.ofState
+	return &obstacle{"there is no deterministic copy of this test: " + r.whyStock()}
 }
 
 // limitOfOneProcess returns what has left a run without a verdict, if processes do not meet that.
@@ -129,7 +136,7 @@ func limitOfOneProcess(o *outcome.Outcome) *obstacle {
 	}
 	l, _ := o.Undecided()
 	describe := func(what string) *obstacle {
-		return &obstacle{fmt.Sprintf("%s %s (%s)", packageOf(l.Stack), what, strings.TrimSpace(l.Process+" "+l.Cause)), true}
+		return &obstacle{fmt.Sprintf("%s %s (%s)", packageOf(l.Stack), what, strings.TrimSpace(l.Process+" "+l.Cause))}
 	}
 	switch l.Kind {
 	case history.HeldByKilled, history.SharedState, history.SharedConnection:
@@ -153,7 +160,10 @@ func packageOf(stack []history.Site) string {
 // when it starts a second time: a check of what several clients share does not.
 func (r *firstRuns) suspectState() *obstacle {
 	if breaks(r.inProcess, string(history.TimeStuck)) {
-		return &obstacle{"a goroutine in one process waits for something from before the run", true}
+		return &obstacle{"a goroutine in one process waits for something from before the run"}
+	}
+	if names := r.changed.Variables; len(names) > 0 && len(hunt.NotAccepted(r.inProcess, r.test.Patterns())) > 0 {
+		return &obstacle{"in one process the clients share " + strings.Join(names, ", ")}
 	}
 	if !breaks(r.inProcess, string(history.GuestPanicked)) {
 		return nil
@@ -167,31 +177,7 @@ func (r *firstRuns) suspectState() *obstacle {
 	if o, err := r.own.RunFresh(twice); err != nil || !breaks(o, string(history.GuestPanicked)) {
 		return nil
 	}
-	return &obstacle{"the program has package state, and panics when it starts twice in one process", true}
-}
-
-// obstacleToProcesses says why no seed may run as processes, or returns "". It tries one only if some are certain to.
-func (r *firstRuns) obstacleToProcesses(tries bool) string {
-	switch names := r.captures().misleading(); {
-	case buildSetting("-race") == "true":
-		return "the test has -race"
-	case testing.CoverMode() != "":
-		return "the test has -cover"
-	case len(names) > 0:
-		return "they share " + strings.Join(names, ", ")
-	case !tries:
-		return ""
-	}
-	o, err := r.asProcesses()
-	if err != nil {
-		return err.Error()
-	}
-	for _, f := range hunt.NotAccepted(o, r.test.Patterns()) {
-		if r.inProcess == nil || !breaks(r.inProcess, f.Rule) {
-			return fmt.Sprintf("only as processes does a run without faults break %s (%s)", f.Rule, f.Message)
-		}
-	}
-	return ""
+	return &obstacle{"the program has package state, and panics when it starts twice in one process"}
 }
 
 // isUnfit reports whether a later run has met an obstacle that the first did not.

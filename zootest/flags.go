@@ -21,8 +21,8 @@ var (
 	planFlag  = text("plan", "run this plan, a file or a line zb1:..., instead of hunting")
 	outFlag   = text("out", "directory for reports of failures (default: zoobreak-out, or that of go test -artifacts)")
 	breakFlag = text("break", "with a plan or a seed: stop before the event with this number, in the debugger if one is attached")
-	exactFlag = boolean("exact", "fail unless runs are deterministic, as under zoobreak test")
-	orderFlag = text("schedule", "goroutine order under zoobreak test: fifo, random:7, pct:7, random-fine:7 or pct-fine:7")
+	exactFlag = boolean("exact", "fail unless runs are deterministic")
+	orderFlag = text("schedule", "goroutine order: fifo, random:7, pct:7, random-fine:7 or pct-fine:7")
 )
 
 func text(name, usage string) *string {
@@ -140,10 +140,10 @@ func isOn(t *testing.T, name, value string, otherwise bool) bool {
 }
 
 // demandExact fails the test if guests are to repeat exactly and do not.
-func demandExact(t *testing.T, s *scenarios.Scenario) {
-	t.Helper()
-	if isOn(t, "exact", *exactFlag, false) && !s.Exact() {
-		t.Fatal("zootest: -zoobreak.exact: on the stock Go runtime a replay may differ; run zoobreak test instead of go test, with the same arguments")
+func (h *goTest) demandExact() {
+	h.t.Helper()
+	if isOn(h.t, "exact", *exactFlag, false) && !h.scenario.Exact() {
+		h.t.Fatalf("zootest: -zoobreak.exact: on the stock Go runtime a replay may differ, and there is no other, because %s", h.whyStock())
 	}
 }
 
@@ -154,8 +154,13 @@ func timeout() time.Duration {
 
 // out returns the directory for reports.
 func out(t *testing.T) string {
-	if f := flag.Lookup("test.artifacts"); *outFlag == "" && f != nil && f.Value.String() == "true" {
+	if *outFlag == "" && keepsArtifacts() {
 		return t.ArtifactDir()
 	}
 	return inPackage(cmp.Or(*outFlag, "zoobreak-out"))
+}
+
+func keepsArtifacts() bool {
+	f := flag.Lookup("test.artifacts")
+	return f != nil && f.Value.String() == "true"
 }

@@ -45,9 +45,10 @@ func (h *goTest) pass(r *regression.Result) {
 	h.attributes(map[string]string{"runs": fmt.Sprint(s.Runs), "tier": h.scenario.Tier()})
 }
 
-// warnIfUndeclared is needed because go test hides the log of a pass, which says the same. An assertion counts as a property does.
+// warnIfUndeclared is needed because go test hides the log of a pass, which says the same. A program that has captured the test
+// can make assertions, which count as a property does.
 func (h *goTest) warnIfUndeclared(s hunt.Summary) {
-	if declared.Nothing(s.Recipes) && len(h.judges) == 0 && !hasAssertion(h.program) {
+	if declared.Nothing(s.Recipes) && len(h.judges) == 0 && !h.reachesTest {
 		const text = "%s The test's assertions and the checks that are always on, such as for panics and hangs, did apply."
 		h.warn(regression.Warning(warnings.NothingDeclared, "", text, declared.Counts(s.Recipes)))
 	}

@@ -42,6 +42,7 @@ func (h *goTest) tellAlone(x regression.Plan) {
 	switch x.State {
 	case hunt.Fixed, hunt.Expected:
 		s := h.summaryOf(x)
+		h.reachesTest = h.reachesTest || x.Found.Outcome != nil && x.Found.Outcome.Memory.ReachesTest
 		h.warnIfUndeclared(s)
 		for _, line := range h.notShared() {
 			h.t.Log(line)
@@ -67,12 +68,12 @@ func (h *goTest) warnOfDrift(drifted, of int) {
 	}
 }
 
-// planNotRun is the warning about a plan that no form of the test can run in this tier.
-func planNotRun(plan string) history.Warning {
-	return onlyInTierB("saved plans", plan+" was not run: it pauses or kills a program, or sets its clock, which plain go test cannot do here")
+// planNotRun is the warning about a plan that no form of the test can run on the stock runtime.
+func (h *goTest) planNotRun(plan string) history.Warning {
+	return h.notOnStockRuntime("saved plans", plan+" pauses or kills a program, or sets its clock, and was not run")
 }
 
-// runnable returns the saved plans of the test that this tier can run, and says which it cannot.
+// runnable returns the saved plans of the test that its runtime can run, and says which it cannot.
 // With -zoobreak.seed there are none: a saved plan that fails would keep that seed from running.
 func (h *goTest) runnable() (files []string) {
 	h.t.Helper()
@@ -87,7 +88,7 @@ func (h *goTest) runnable() (files []string) {
 			continue
 		}
 		if err == nil && r.NeedsTierB() && !h.formOf(r).Exact() {
-			h.warn(reports.Warning{Warning: planNotRun("the saved plan " + printable.Line(file))})
+			h.warn(reports.Warning{Warning: h.planNotRun("the saved plan " + printable.Line(file))})
 			continue
 		}
 		files = append(files, file)

@@ -1,6 +1,7 @@
 package zootest
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -65,14 +66,19 @@ func (w World) blueprintOfProcesses(t *testing.T, program func(p *Process), opti
 
 // runAsProcesses makes each client of a World's scenario start this test binary.
 func runAsProcesses(s *scenarios.Scenario) {
-	executable, _ := os.Executable() // the scenario is not admitted without one
 	finishes := false
 	c := &scenarios.Command{
-		Args: slices.Concat([]string{executable}, onlyTest(s.Name), forwardedToClients()),
+		Args: slices.Concat([]string{clientBinary()}, onlyTest(s.Name), forwardedToClients()),
 		Env:  clientEnvironment(), Dir: packageDir, Finish: &finishes,
 	}
 	s.Guest, s.Roles = nil, []Role{{Name: "client", Count: s.Clients, Command: c}}
 	s.GoFailures = failuresOfClients
+}
+
+// clientBinary is the one that go test has built, also in a worker that is its copy: real processes need no patched runtime.
+func clientBinary() string {
+	executable, _ := os.Executable() // the scenario is not admitted without one
+	return cmp.Or(assigned.Client, executable)
 }
 
 func passOnFailureAbove(t *testing.T, s *scenarios.Scenario) {
@@ -87,8 +93,7 @@ func (h *goTest) warnIfUnreadable() {
 	if !h.scenario.HasGoProcesses() {
 		return
 	}
-	executable, _ := os.Executable() // the scenario is not admitted without one
-	if _, err := golang.Open(executable); err != nil {
+	if _, err := golang.Open(clientBinary()); err != nil {
 		const lost = "known defects of libraries have no names, and a restarted client has new temporary directories"
 		h.warn(regression.Warning(warnings.MachineLimit, processesSetting, "the test binary cannot be read, because %v: %s", err, lost))
 	}

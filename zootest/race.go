@@ -3,7 +3,6 @@ package zootest
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -25,19 +24,15 @@ const raceRule = "data-race"
 const raceLogEnv = "ZOOBREAK_RACE_LOG"
 
 // logRaces makes the race detector of each worker write to a file: a process has no other way to read its own reports.
-func (h *goTest) logRaces(command func() *exec.Cmd) func() *exec.Cmd {
+func (h *goTest) logRaces() {
 	if buildSetting("-race") != "true" {
-		return command
+		return
 	}
 	dir := h.t.TempDir()
 	h.t.Cleanup(func() { h.warnOfLateRace(dir) })
 	log := filepath.Join(dir, "race")
 	options := fmt.Sprintf(`GORACE=%s halt_on_error=0 atexit_sleep_ms=0 log_path="%s"`, os.Getenv("GORACE"), log)
-	return func() *exec.Cmd {
-		c := command()
-		c.Env = append(c.Env, options, raceLogEnv+"="+log)
-		return c
-	}
+	h.raceVariables = []string{options, raceLogEnv + "=" + log}
 }
 
 // warnOfLateRace prints a report that no run has claimed. It is no finding, because killed processes run again while a

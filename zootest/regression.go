@@ -16,7 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/sim/guest"
+	"github.com/zoobreak/zoobreak/scenarios/settings"
 )
 
 var advice = regression.Advice{
@@ -28,7 +28,7 @@ var advice = regression.Advice{
 	Incomplete: "Check the recipe's paths, ACLs and number of clients. To see why a call fails, pass its error to t.Error.",
 	Unfired:    "Run other seeds, or keep the program working while p.Running() is true.",
 	Unchecked: `Do one of these:
-  - Connect to p.Servers() through p.Dial. Under zoobreak test a plain net.Dial reaches them too.
+  - Connect to the addresses of p.Servers().
   - Wait for the session, or for the reply to a request, before the program returns.
   - Report a lock with p.Acquired and p.Released, or use a p.Counter.
   - Check a property of your own with a Promise, or pass a checker to Judge.`,
@@ -67,8 +67,11 @@ func (h *goTest) completeTest() {
 
 func (h *goTest) advice() regression.Advice {
 	a := advice
-	if !guest.Exact && !h.settings.Processes { // chooseWay knows better for a World
-		a.Restarts = "set World.Kills and World.Pauses, under zoobreak test"
+	switch {
+	case h.settings.Omits(settings.Kills) || h.settings.Omits(settings.Pauses):
+		a.Restarts = "take kills and pauses out of the setting without"
+	case h.noCopy != nil && !h.settings.Processes:
+		a.Restarts = "there is no deterministic copy of this test: " + h.whyStock()
 	}
 	if h.hasOtherService() {
 		a.Unchecked = uncheckedWithoutZooKeeper
@@ -98,6 +101,9 @@ func (h *goTest) runTest(ctx context.Context) {
 		return
 	}
 	h.warn(r.Warnings...)
+	if err == nil && r.Status == verdict.Pass && r.Expect == "" && ctx.Err() == nil && !interrupted.Load() {
+		h.warnOfLateChecks()
+	}
 	h.tellPlans(r.Plans)
 	if r.Seeds == nil && err == nil {
 		h.tellWithoutSeeds(r)
@@ -178,6 +184,7 @@ func (h *goTest) huntWith(ctx context.Context, c hunt.Config) (hunt.Summary, []h
 	count := c.Listen.Run
 	c.Listen.Run = func(o *outcome.Outcome) {
 		count(o)
+		h.reachesTest = h.reachesTest || o.Memory.ReachesTest
 		if f, found := o.Find(misuse); found && misused == nil {
 			misused = errors.New(f.Message)
 			stop()

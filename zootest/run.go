@@ -59,7 +59,7 @@ func (h *goTest) runInline(ctx context.Context, x *inline) {
 	x.ran.Store(true)
 	switch {
 	case x.repro.NeedsTierB() && !h.scenario.Exact():
-		h.refuse(planNotRun(inlineName))
+		h.refuse(h.planNotRun(inlineName))
 	case *breakFlag != "":
 		h.stopBefore(*breakFlag)
 	default:

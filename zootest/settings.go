@@ -8,11 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // Setting gives any setting a value, as its flag would: Setting("duration", "60s"). Variables and flags override it.
@@ -91,9 +89,7 @@ type blueprint struct {
 	rebuild  func(settings.Settings) (*scenarios.Scenario, error) // in another shape; nil for a custom scenario
 	facts    settings.Needs
 	options  []Option
-	asked    settings.Settings // by the fields of a World, with the faults that this form lacks
-	// lostModes are the fields of a Cluster whose faults this tier lacks.
-	lostModes []string
+	workerRuntime
 	// asProcesses returns the same test with the setting processes. It is nil if this one has that, or cannot.
 	asProcesses func() (blueprint, error)
 }
@@ -108,10 +104,12 @@ func (b blueprint) configured(t *testing.T, shared settings.Request) (*goTest, e
 		return nil, err
 	}
 	if x.Processes && b.asProcesses != nil { // that changes which other settings apply
-		if b, err = b.asProcesses(); err != nil {
+		apart, err := b.asProcesses()
+		if err != nil {
 			return nil, err
 		}
-		return b.configured(t, shared)
+		apart.workerRuntime = b.workerRuntime
+		return apart.configured(t, shared)
 	}
 	if len(x.Changes(settings.Shape, settings.Test)) > 0 && b.rebuild != nil {
 		s, err := b.rebuild(x.Settings)
@@ -130,8 +128,9 @@ func (b blueprint) withOptions(t *testing.T, s *scenarios.Scenario) *goTest {
 	t.Helper()
 	own := *s
 	own.Name, own.Checkers = t.Name(), slices.Clone(s.Checkers)
-	h := &goTest{t: t, scenario: &own}
-	h.settings.Settings = s.Settings.Settings
+	own.ExactWorkers = b.copy != ""
+	h := &goTest{t: t, scenario: &own, workerRuntime: b.workerRuntime, lost: scenarios.LeaveOutControl(&own)}
+	h.settings.Settings = own.Settings.Settings
 	for _, o := range b.options {
 		o(h)
 	}
@@ -162,17 +161,11 @@ func (h *goTest) admitSettings() {
 	}
 }
 
-// warnOfSettings names those that have no effect in any form that runs.
-func (h *goTest) warnOfSettings(b blueprint) {
+// warnOfSettings names those that have no effect in the form that runs.
+func (h *goTest) warnOfSettings() {
 	h.t.Helper()
-	for _, w := range (&hunt.Config{Scenarios: h.test.Scenarios, Second: h.second}).Strongest()[0].Settings.Warnings {
+	for _, w := range h.scenario.Settings.Warnings {
 		h.warn(reports.Warning{Warning: w})
 	}
-	h.warnOfLostTierB()
-	if h.settings.Has(settings.Threads) && h.scenario.HasInProcessGuests() && !guest.Exact {
-		h.warnOfLostMode("threads", "SlowThreads delays no goroutine under plain go test: run this test with zoobreak test")
-	}
-	if lost := strings.Join(b.lostModes, ", "); lost != "" && !h.settings.NoFaults {
-		h.warnOfLostMode(lost, "plain go test has no faults for "+lost+": run this test with zoobreak test")
-	}
+	h.warnOfStockRuntime()
 }

@@ -19,7 +19,6 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/sim/callsites/goroutines"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // howToGoOn offers a line to paste only for a limitation or a dependency. Accepting anything else should take a decision.
@@ -154,9 +153,6 @@ func verdictCard(s hunt.Summary, reported ...hunt.Found) string {
 	var b strings.Builder
 	b.WriteString("Results, as numbers of runs:\n")
 	s.VerdictCard(told).Write(&b)
-	if !guest.Exact {
-		b.WriteString("Under plain go test, only the built-in servers and real processes crash or pause.\n")
-	}
 	return strings.TrimSuffix(b.String(), "\n")
 }
 

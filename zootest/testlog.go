@@ -18,9 +18,28 @@ var (
 	testifyBreak = regexp.MustCompile(`\n\t +\t`)
 )
 
+// outputLines matches what was written to t.Output, which names no line of source.
+var outputLines = regexp.MustCompile(`(?m)^ {4}(\S.*)$`)
+
+// describeOutput is describeLog for a log without entries. Its last line is the most likely to say what has failed.
+func describeOutput(log string) (message, detail string) {
+	var lines []string
+	for _, m := range outputLines.FindAllStringSubmatch(log, -1) {
+		lines = append(lines, m[1])
+	}
+	const most = 20
+	if len(lines) < 2 {
+		return strings.Join(lines, ""), ""
+	}
+	return lines[len(lines)-1], "The test's output ends with:\n  " + strings.Join(lines[max(0, len(lines)-most):], "\n  ") + "\n"
+}
+
 // describeLog returns one line for a test's log, and the whole text of each entry that has several lines.
 // An assertion in a loop, or in every client, is reported once.
 func describeLog(log string) (message, detail string) {
+	if !logEntry.MatchString(log) {
+		return describeOutput(log)
+	}
 	var summaries []string
 	seen := map[string]bool{}
 	for _, m := range logEntry.FindAllStringSubmatch(log, -1) {

@@ -11,7 +11,7 @@ import (
 // start. A change that they do not repeat, such as that of an earlier test, reaches them in a variable with one of these prefixes.
 const setPrefix, unsetPrefix = "ZOOTEST_SET_", "ZOOTEST_UNSET_"
 
-var initialEnvironment = os.Environ()
+var initialEnvironment = func(assignment) []string { return os.Environ() }(assigned) // after that has removed its variable
 
 // changedVariables describes, with those prefixes, how the environment differs from the initial one.
 func changedVariables() (changes []string) {

@@ -1,7 +1,6 @@
 package zootest
 
 import (
-	"encoding/json"
 	"fmt"
 	"os"
 	"testing"
@@ -11,9 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/progress"
 	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/reports"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // warn prints the warnings that the test does not accept, because the log of a test that passes is shown under -v only.
@@ -55,20 +52,4 @@ func (h *goTest) warnOfFile() {
 			h.warn(regression.Warning(warnings.InputSuspect, "scenario file", "in the scenario file: %v", w))
 		}
 	}
-}
-
-// warnOfLostTierB reports that zoobreak test has fallen back to the stock runtime, if that matters to this test.
-func (h *goTest) warnOfLostTierB() {
-	var w history.Warning
-	if json.Unmarshal([]byte(os.Getenv(self.TierBLostEnv)), &w) == nil && !guest.Exact && h.scenario.HasInProcessGuests() {
-		h.warn(reports.Warning{Warning: w})
-	}
-}
-
-// warnOfLostMode is for one that the test has asked for.
-func (h *goTest) warnOfLostMode(subject, text string) {
-	if os.Getenv(self.TierBLostEnv) != "" { // the text advises zoobreak test, which is what runs this test
-		text = "left out on the stock Go runtime: " + subject
-	}
-	h.warn(reports.Warning{Warning: history.Warning{Kind: warnings.ToolchainLimit, Subject: subject, Message: text}})
 }

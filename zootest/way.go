@@ -3,36 +3,31 @@ package zootest
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
-	"os/exec"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/zoobreak/zoobreak/history/outcome"
+	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
-	"github.com/zoobreak/zoobreak/sim/fault/defaults"
-	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 	"github.com/zoobreak/zoobreak/zootest/internal/testcache"
 )
 
 // A World has two forms: all clients in one process, and each in its own. Unless the setting processes says which, the test runs
 //
-//   - in both, if both work: every seed in one process, and some strong ones as processes too;
-//   - as processes, if only that works;
-//   - in one process otherwise.
+//   - in one process, and a seed whose runs meet package state there runs as processes too;
+//   - as processes, if only that works, or if there is no deterministic copy.
 //
-// first_runs.go finds out what works.
+// Clients that share memory on purpose stay in one process. first_runs.go finds out what works.
 
 // The default numbers of seeds. The strong ones find most bugs, and as processes a seed costs about four times as much.
 const seedsWithStrongOnes, seedsAsProcesses = 100, 40
-
-// clientModes are the faults that clients in one process get only in tier B.
-var clientModes = []string{settings.Kills, settings.Pauses, settings.Clocks, settings.Slowness}
 
 // way is how the clients of a test run.
 type way struct {
@@ -41,8 +36,7 @@ type way struct {
 	noProcesses error               // set if only that keeps the test from having a second form
 	cause       *obstacle           // set if the seeds run only as processes, because of it
 	second      *hunt.SecondForm    // set if they run in one process, and may run as processes too
-	// replacesTierB says that processes run the saved plans which need tier B, because this is tier A and they work.
-	replacesTierB bool
+	changed     outcome.Memory      // by a run without faults in one process
 }
 
 // secondForm returns the scenario of a World with the setting processes.
@@ -63,97 +57,58 @@ func (b blueprint) secondForm(t *testing.T) (*scenarios.Scenario, error) {
 }
 
 // chooseWay comes before any run that is reported.
-func (h *goTest) chooseWay(ctx context.Context, b blueprint, workers func() *exec.Cmd) {
+func (h *goTest) chooseWay(ctx context.Context, b blueprint) {
 	h.t.Helper()
 	h.together = h.scenario
 	if h.program != nil && scenarios.HasStrongSeeds(h.scenario) {
 		h.test.Front.Seeds = min(h.test.Front.Seeds, seedsWithStrongOnes)
 	}
-	if b.asProcesses == nil || h.settings.Processes {
-		return
+	makesRuns := os.Getenv(hunt.PlansEnv) == "" && ctx.Err() == nil && !interrupted.Load()
+	if b.asProcesses != nil && h.settings.Processes && makesRuns {
+		h.lookForSharing(b)
 	}
-	if h.settings.Origin(processesSetting).Name != "" {
-		h.stayInOneProcess(b, "the setting processes is false")
+	if b.asProcesses == nil || h.settings.Processes || h.settings.Origin(processesSetting).Name != "" {
 		return
 	}
 	h.apart, h.noProcesses = b.secondForm(h.t)
 	given := h.givenRepro()
 	switch {
-	case h.noProcesses != nil:
-		h.stayInOneProcess(b, h.noProcesses.Error())
-	case os.Getenv(hunt.PlansEnv) != "" || ctx.Err() != nil || interrupted.Load():
-	case given != nil && knowsForm(given):
+	case h.noProcesses != nil || !makesRuns:
+	case given != nil && knowsForm(given) && (h.noCopy == nil || !given.NeedsTierB()):
 		h.use(h.formOf(given))
 	default:
-		runs := h.newFirstRuns(workers)
+		runs := h.newFirstRuns()
 		defer runs.close()
-		h.chooseBy(runs, b)
+		h.chooseBy(runs)
 	}
 }
 
-func (h *goTest) chooseBy(runs *firstRuns, b blueprint) {
+func (h *goTest) chooseBy(runs *firstRuns) {
 	h.t.Helper()
 	if cause := runs.obstacleToOneProcess(); cause != nil {
 		h.useProcesses(cause)
-		h.replacesTierB = !guest.Exact
-		return
+	} else if !h.changed.Captured && !h.hasPlan() && h.settings.Seeds != settings.NoSeeds {
+		h.together.HasSecondForm = true
+		h.second = &hunt.SecondForm{Scenario: h.apart, Replaces: runs.isUnfit}
 	}
-	h.replacesTierB = !guest.Exact && slices.ContainsFunc(savedPlans(h.t.Name()), needsTierB) && runs.obstacleToProcesses(true) == ""
-	if h.hasPlan() || h.settings.Seeds == settings.NoSeeds {
-		return
-	}
-	has := h.seedsOfBothForms()
-	if why := runs.obstacleToProcesses(has != nil); why != "" {
-		h.stayInOneProcess(b, why)
-		if !runs.capturesLocals() {
-			h.second = &hunt.SecondForm{Scenario: h.apart, Replaces: hasMetPackageState}
-		}
-		return
-	}
-	h.second = &hunt.SecondForm{Scenario: h.apart, Has: has, Replaces: runs.isUnfit, Required: has != nil && h.asksForClientFaults(b)}
-	h.test.Advice.Restarts = advice.Restarts
 }
 
-// seedsOfBothForms selects those that have faults which one process lacks. It returns nil if there are none.
-func (h *goTest) seedsOfBothForms() func(seed uint64) bool {
-	switch x := h.apart.Settings; {
-	case guest.Exact || x.NoFaults:
-		return nil
-	case slices.ContainsFunc(clientModes, x.Has), h.hasDefaultClientFaults() && x.Has(settings.Thorough):
-		return func(uint64) bool { return true }
-	case h.hasDefaultClientFaults(): // as many as in other languages
-		return defaults.IsStrongSeed
+// prefersProcesses reports whether the test has no copy, and so is better off with them. One that has asked for the stock runtime
+// takes them only for faults that it would otherwise miss.
+func (h *goTest) prefersProcesses() bool {
+	if !errors.Is(h.noCopy, errStockAsked) {
+		return h.noCopy != nil
 	}
-	return nil
-}
-
-func (h *goTest) hasDefaultClientFaults() bool {
-	x := h.apart.Settings
-	return scenarios.HasStrongSeeds(h.apart) && !(x.Omits(settings.Kills) && x.Omits(settings.Pauses))
-}
-
-// asksForClientFaults reports whether the test's own source does. A variable or a flag speaks to many tests.
-func (h *goTest) asksForClientFaults(b blueprint) bool {
-	x, _ := settings.Request{From: settings.GoTest}.With(settings.Everything, h.entries...).Resolve(b.asked) // prepare has checked them
-	return slices.ContainsFunc(clientModes, x.Has) && !h.settings.NoFaults
-}
-
-func (h *goTest) stayInOneProcess(b blueprint, why string) {
-	if guest.Exact {
-		return
-	}
-	const remedy = "run this test with zoobreak test"
-	h.test.Advice.Restarts = fmt.Sprintf("its clients stay in one process, because %s; %s", why, remedy)
-	if h.asksForClientFaults(b) {
-		h.warnOfLostMode("faults of clients", "Pauses, Kills, Clocks and Slowness are left out, because "+why+": "+remedy)
-	}
+	given := h.givenRepro()
+	hasByDefault := scenarios.HasStrongSeeds(h.apart) && !h.leavesOutKillsAndPauses()
+	return hasByDefault || len(h.lost.Modes) > 0 || given != nil && given.NeedsTierB() || slices.ContainsFunc(savedPlans(h.t.Name()), needsTierB)
 }
 
 func (h *goTest) useProcesses(cause *obstacle) {
 	h.t.Helper()
 	h.cause = cause
 	h.use(h.apart)
-	h.test.Front.Seeds, h.test.Advice.Restarts = min(h.test.Front.Seeds, seedsAsProcesses), advice.Restarts
+	h.test.Front.Seeds, h.test.Advice = min(h.test.Front.Seeds, seedsAsProcesses), h.advice()
 	h.t.Log(printable.Sprintf("zootest: each client runs in a process of its own, because %s.", cause.text))
 }
 
@@ -193,7 +148,7 @@ func knowsForm(r *hunt.Repro) bool {
 // formOf returns the form in which a plan was saved, if the test has that. In one process, a library that dials by itself fails any plan.
 func (h *goTest) formOf(r *hunt.Repro) *scenarios.Scenario {
 	switch wereProcesses, isKnown := r.Processes(); {
-	case h.replacesTierB && r.NeedsTierB():
+	case h.noCopy != nil && h.cause != nil && r.NeedsTierB():
 		return h.apart
 	case h.apart == nil || !isKnown || h.cause == ownDialer:
 		return h.scenario
@@ -209,14 +164,32 @@ func (h *goTest) lacksFormOf(r *hunt.Repro) bool {
 	return wereProcesses && h.noProcesses != nil
 }
 
-// describeWay returns the line of a pass that has used both forms.
+// describeWay returns the line of a pass whose runs with kills had processes.
 func (h *goTest) describeWay() []string {
-	if h.second == nil || h.second.Has == nil {
+	if h.second == nil || len(h.changed.Variables) == 0 || h.changed.IsShared() || h.settings.NoFaults || h.settings.Omits(settings.Kills) {
 		return nil
 	}
-	which := "For restarts and pauses, some seeds"
-	if asked := slices.DeleteFunc(slices.Clone(clientModes), func(mode string) bool { return !h.apart.Settings.Has(mode) }); len(asked) > 0 {
-		which = "For " + strings.Join(asked, " and ") + ", all seeds"
+	return []string{"Seeds with kills also ran with each client in a process of its own, because a restart resets " + strings.Join(h.changed.Variables, ", ") + "."}
+}
+
+// notShared returns that line of a pass, if the clients were processes.
+func (h *goTest) notShared() []string {
+	if !h.settings.Processes {
+		return nil
 	}
-	return []string{which + " also ran with each client in a process of its own."}
+	h.warnOfUnshared()
+	return []string{"Not shared: each client was a process, so no captured or package variable was shared between clients, or with a property or a checker."}
+}
+
+// warnOfUnshared is needed because go test hides the log of a pass. A package variable may be meant for one process.
+func (h *goTest) warnOfUnshared() {
+	if !h.settings.Processes || !h.changed.IsShared() {
+		return
+	}
+	kind, what := warnings.VariableNotShared, "a captured variable"
+	if !h.changed.Captured {
+		kind, what = warnings.PartlyTested, strings.Join(h.changed.OfTests, ", ")
+	}
+	const text = "the program changes %s, of which each client has its own copy; a check that relies on sharing that has seen nothing"
+	h.warn(regression.Warning(kind, what, text, what))
 }

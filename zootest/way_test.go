@@ -1,12 +1,8 @@
 package zootest
 
 import (
-	"bytes"
-	"crypto/tls"
-	"errors"
 	"expvar"
 	"path/filepath"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -17,7 +13,6 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 func init() {
@@ -140,7 +135,7 @@ func TestAFailureOfClientsThatNeverDialStands(t *testing.T) {
 }
 
 func TestClientsThatConnectOnlyAsProcessesRunSo(t *testing.T) {
-	t.Parallel()
+	withoutCopy(t)
 	require.Contains(t, withoutFaults(t, t.TempDir(), "HasItsOwnAddresses", true), "dials by itself")
 }
 
@@ -183,16 +178,13 @@ func withStrongSeeds(t *testing.T, dir, name string, passes bool, args ...string
 
 func TestStrongSeedsRestartClientsAndTheirPlansReplay(t *testing.T) {
 	slowtest.ParallelWithShortSeeds(t)
-	if guest.Exact {
-		return
-	}
 	dir := t.TempDir()
-	require.Regexp(t, `(?s)a second incarnation.*-zoobreak.processes=true`, withStrongSeeds(t, dir, "RestartsFail", false))
+	require.Contains(t, withStrongSeeds(t, dir, "RestartsFail", false), "a second incarnation")
 	plan := files(t, filepath.Join(dir, kept, "*.json"))[0]
-	require.True(t, isOfProcesses(t, plan))
+	require.False(t, isOfProcesses(t, plan))
 	for _, args := range [][]string{{"-zoobreak.seeds=0"}, {"-zoobreak.plan=" + plan}} {
 		_, output := victim(t, dir, "^RestartsFail$", args...)
-		require.Regexp(t, `(?s)a second incarnation.*zoobreak.tier process`, output)
+		require.Regexp(t, `(?s)a second incarnation.*zoobreak.tier B`, output)
 	}
 	withStrongSeeds(t, t.TempDir(), "RestartsFail", true, "-zoobreak.seeds=12..13")
 	withStrongSeeds(t, t.TempDir(), "RestartsFail", true, "-zoobreak.expect=guest-panic")
@@ -209,13 +201,10 @@ func TestKillsThatATestAsksForAreNotDropped(t *testing.T) {
 
 func TestWhatClientsShareIsNeitherBlindNorMisleading(t *testing.T) {
 	t.Parallel()
-	if guest.Exact {
-		return
+	require.Regexp(t, `(?s)test-failed \[bug\].*zoobreak.tier B`, withStrongSeeds(t, t.TempDir(), "CountsHolders", false, "-zoobreak.seeds=1..1"))
+	for _, name := range []string{"HasAStandIn", "SharesMemory", "SharesInALaterLife"} {
+		require.NotRegexp(t, `Not tested: restarts|process of its own`, withStrongSeeds(t, t.TempDir(), name, true), name)
 	}
-	require.Regexp(t, `(?s)test-failed \[bug\].*zoobreak.tier A`, withStrongSeeds(t, t.TempDir(), "CountsHolders", false, "-zoobreak.seeds=1..1"))
-	require.Regexp(t, `Not tested: restarts .* they share table; run this test with zoobreak test`, withStrongSeeds(t, t.TempDir(), "HasAStandIn", true))
-	require.Regexp(t, `Not tested: restarts .*p\.Effect`, withStrongSeeds(t, t.TempDir(), "SharesMemory", true))
-	require.Contains(t, withStrongSeeds(t, t.TempDir(), "SharesInALaterLife", true), "some seeds also ran")
 }
 
 func TestPackageStateThatPanicsMakesClientsProcesses(t *testing.T) {
@@ -230,31 +219,6 @@ func TestAGoroutineThatSpinsInAProcessIsNamed(t *testing.T) {
 	require.Regexp(t, `busy-loop \[bug\].*followClosed`, withoutFaults(t, t.TempDir(), "SpinsBeside", false))
 }
 
-func TestOnlySomeCapturesMislead(t *testing.T) {
-	var inside, total int
-	rows, limits, failure := map[int]int{}, map[int]int{1: 2}, errors.New("failure")
-	c := capturesOf(func(p *Process) {
-		inside++
-		total++
-		p.Printf("%v %v %v", rows, limits, failure)
-		inside--
-	})
-	require.Equal(t, []string{"inside", "total"}, c.changed)
-	require.Equal(t, []string{"rows", "total"}, c.misleading())
-}
-
-type rowCounter interface{ next() int }
-
-func TestAStandInMisleadsAlsoAsAParameterOrFromAnotherPackage(t *testing.T) {
-	buffer, security := &bytes.Buffer{}, &tls.Config{}
-	program := func(own *standIn, abstract rowCounter, foreign *expvar.Int, pause time.Duration) func(*Process) {
-		return func(p *Process) {
-			t.Log(own, abstract, foreign, pause, buffer, security)
-		}
-	}
-	require.Equal(t, []string{"abstract", "buffer", "foreign", "own"}, capturesOf(program(nil, nil, nil, 0)).misleading())
-}
-
 func TestEachFailingAssertionHasAnEntryAndAPlan(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -262,11 +226,4 @@ func TestEachFailingAssertionHasAnEntryAndAPlan(t *testing.T) {
 	require.Contains(t, output, "after a restart")
 	require.Contains(t, output, "after a long fault")
 	require.Len(t, files(t, filepath.Join(dir, kept, "*.json")), 2)
-}
-
-func TestAClusterHasNoVerdictWithoutTheFaultsThatItAsksFor(t *testing.T) {
-	t.Parallel()
-	passed, output := victim(t, t.TempDir(), "^AsksForKillsInACluster$", "-zoobreak.seeds=1..2")
-	require.Equal(t, guest.Exact, passed, output)
-	require.Equal(t, !guest.Exact, strings.Contains(output, "no faults for ClientKills"), output)
 }

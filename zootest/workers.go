@@ -11,6 +11,7 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/cmdline"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/settings"
+	"github.com/zoobreak/zoobreak/sim/exact/overlay"
 )
 
 // A worker executes the test up to its hunt, so it must start as this process did. Tests may change both of these later.
@@ -29,15 +30,35 @@ func newPool(n int, command func() *exec.Cmd) *worker.Pool {
 	return p
 }
 
-// command makes the command line of a worker: this test binary, with this test alone.
-func command(test string, flags ...string) func() *exec.Cmd {
-	args := slices.Concat(onlyTest(test), withFlags(forwarded(), flags))
+// command makes the command line of a worker: this test binary or its copy, with this test alone.
+func (h *goTest) command(flags ...string) func() *exec.Cmd {
+	args := slices.Concat(onlyTest(h.t.Name()), withFlags(forwarded(), slices.Concat(h.flags, flags)))
 	dir, changes := changedDir(), changedVariables()
 	return func() *exec.Cmd {
 		c := exec.Command(commandLine[0], args...)
-		c.Dir, c.Env = packageDir, append([]string{"PWD=" + packageDir, huntDirEnv + "=" + dir}, changes...)
+		if h.copy != "" {
+			c.Path, c.Err = h.copy, overlay.KeepCopy(h.copy)
+		}
+		own := h.assignment
+		own.InputLog = h.nextInputLog()
+		c.Dir, c.Env = packageDir, slices.Concat([]string{"PWD=" + packageDir, huntDirEnv + "=" + dir, own.variable()}, changes, h.raceVariables)
 		return c
 	}
+}
+
+// assignWorkers prepares what all workers of the hunt get.
+func (h *goTest) assignWorkers() {
+	if h.copy != "" {
+		h.assignment.Client = clientBinary()
+	}
+	if keepsArtifacts() {
+		h.assignment.Artifacts = h.t.ArtifactDir()
+	}
+	if h.noCopy == nil {
+		h.assignment.LateChecks = h.t.TempDir()
+	}
+	h.logRaces()
+	h.logInputs()
 }
 
 // onlyTest returns the flags with which this binary executes one test, for as long as it takes.

@@ -13,9 +13,9 @@ import (
 )
 
 // setUpZooKeeper applies the servers, their limits, the version and the imported data of the world.
-func (w World) setUpZooKeeper(t *testing.T, s *scenarios.Scenario, asProcesses bool) error {
+func (w World) setUpZooKeeper(t *testing.T, s *scenarios.Scenario) error {
 	t.Helper()
-	if err := scenarios.Apply(s, settings.Resolved{Settings: w.settings(asProcesses)}); err != nil {
+	if err := scenarios.Apply(s, settings.Resolved{Settings: w.settings()}); err != nil {
 		return fmt.Errorf("World.MinSession and MaxSession: %w", errors.Unwrap(err))
 	}
 	if w.Apache {

@@ -5,17 +5,14 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/signal"
 	"runtime"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
-	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/reports"
@@ -25,8 +22,6 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault/defaults"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/workloads"
-	"github.com/zoobreak/zoobreak/zootest/internal/offline"
-	"github.com/zoobreak/zoobreak/zootest/internal/testcache"
 )
 
 // Process is one client process, as the program under test sees it. The package's overview has the methods that most programs need,
@@ -52,11 +47,11 @@ type World struct {
 	// do in zoo.cfg. The defaults are 1s and 40s.
 	MinSession, MaxSession time.Duration
 
-	// Each of these adds its fault to half of the runs, in both tiers. See docs/faults.md.
+	// Each of these adds its fault to half of the runs. See docs/faults.md.
 	Moves    bool // servers restart at new addresses under the same names; the program must connect by name
 	DataLoss bool // the ensemble comes back empty, or from an old backup; locks are excused until the clients have recovered
 
-	// Under plain go test these need clients that can be processes. Strong seeds have pauses and kills in any case.
+	// These add faults of the clients to all seeds. Strong seeds have pauses and kills in any case.
 	Pauses   bool // processes are also paused, as by a long garbage collection
 	Kills    bool // they are also killed or lose power, and the program is run again: see p.Life
 	Clocks   bool // their clocks also run fast or slow, freeze, and jump
@@ -73,17 +68,16 @@ type World struct {
 	Apache bool
 }
 
-// settings returns those of the fields. Only tier B and processes have the faults of clients.
-func (w World) settings(asProcesses bool) settings.Settings {
-	controlled := guest.Exact || asProcesses
+// settings returns those of the fields.
+func (w World) settings() settings.Settings {
 	x := settings.Settings{
 		Ensemble: w.Servers, Clients: w.Clients, Session: w.Session, Duration: w.Duration, Settle: w.Settle,
 		MinSession: w.MinSession, MaxSession: w.MaxSession, Apache: w.Apache,
 	}
-	x.AddIf(w.Pauses && controlled, settings.Pauses)
-	x.AddIf(w.Kills && controlled, settings.Kills)
-	x.AddIf(w.Clocks && controlled, settings.Clocks)
-	x.AddIf(w.Slowness && controlled, settings.Slowness)
+	x.AddIf(w.Pauses, settings.Pauses)
+	x.AddIf(w.Kills, settings.Kills)
+	x.AddIf(w.Clocks, settings.Clocks)
+	x.AddIf(w.Slowness, settings.Slowness)
 	x.AddIf(w.Moves, settings.Moves)
 	x.AddIf(w.DataLoss, settings.DataLoss)
 	return x
@@ -94,7 +88,6 @@ func (w World) blueprint(t *testing.T, program func(p *Process), options []Optio
 	b = blueprint{facts: settings.OneProgram | settings.GoProgram, options: withProgram(options, program)}
 	if !asProcesses {
 		original := w
-		b.asked = w.settings(true)
 		b.asProcesses = func() (blueprint, error) { return original.blueprintOfProcesses(t, program, options) }
 	}
 	b.rebuild = func(x settings.Settings) (*scenarios.Scenario, error) {
@@ -105,9 +98,9 @@ func (w World) blueprint(t *testing.T, program func(p *Process), options []Optio
 		if asProcesses {
 			passOnFailureAbove(t, s)
 		}
-		return s, w.setUpZooKeeper(t, s, asProcesses)
+		return s, w.setUpZooKeeper(t, s)
 	}
-	b.scenario, err = b.rebuild(w.settings(asProcesses))
+	b.scenario, err = b.rebuild(w.settings())
 	return b, err
 }
 
@@ -125,14 +118,14 @@ func (w World) orDefault() World {
 // verdict: 100 of them, or 20 under -short, unless flags choose others. Plans saved under testdata/zoobreak run first. After
 // a failure the hunt finishes its strong seeds, and lists each distinct bug with a shrunk plan.
 //
-// A first run without faults decides whether the clients share a process, are processes, or both: see the package's overview.
+// Runs are deterministic, because they happen in a copy of the test binary that Hunt builds: see the package's overview.
 //
 // The program must return soon after p.Running() becomes false. That happens when all faults are over and its declarations
 // (see Process.View) have had time to become true. A hang, a busy loop, a leak, lost credentials and a client that never
 // recovers are findings without any code in the test. So is a run in which the program calls t.Error or t.Fatal.
 //
-// Runs happen in child processes, which execute the test function up to this call, so the code before it must be safe to
-// repeat. Call Hunt once in a test or subtest. Parallel tests hunt one at a time. At least the last tenth of go test's
+// Runs happen in child processes, which execute the test function up to this call. On Linux, the files that they write there
+// stay private. Call Hunt once in a test or subtest. Parallel tests hunt one at a time. At least the last tenth of go test's
 // -timeout is reserved for reporting; a hunt for which no time is left fails.
 func Hunt(t *testing.T, w World, program func(p *Process), options ...Option) {
 	t.Helper()
@@ -162,11 +155,13 @@ func (b blueprint) hunt(t *testing.T) {
 	refuseLostInputs(t)
 	adoptVariables()
 	b.withOptions(t, b.scenario) // an invalid option fails here, at the caller's line
+	b.refuseDebugger(t)
+	b.workerRuntime = runtimeFor(t)
+	b.refuseDisks(t)
 	h := b.prepare(t)
 	if os.Getenv(worker.Env) != "" {
-		h.watchRecords()
-		h.shareAcceptances()
-		serve(t, b, h.scenario)
+		h.serve(b)
+		return
 	}
 	onlyOnce(t)
 	dependOnVariables()
@@ -204,17 +199,19 @@ func (h *goTest) carryOut(b blueprint) {
 	h.warnOfFile()
 	turn.Lock()
 	defer turn.Unlock()
-	workers := h.logInputs(h.logRaces(command(h.t.Name(), h.flags...)))
-	h.pool = newPool(cmp.Or(h.settings.Workers, runtime.NumCPU()), workers)
+	h.assignWorkers()
+	h.pool = newPool(cmp.Or(h.settings.Workers, runtime.NumCPU()), h.command())
 	defer h.pool.Close()
+	if deadline, margin, has := reportingTime(h.t); has {
+		h.pool.Deadline = deadline.Add(-margin / 8) // for a run that hangs
+	}
 	report := h.wantsReport()
-	ctx, cancel := h.beforeDeadline()
+	ctx, cancel := beforeDeadline(h.t)
 	defer cancel()
 	h.completeTest()
-	h.chooseWay(ctx, b, workers)
-	h.warnOfSettings(b)
+	h.chooseWay(ctx, b)
+	h.warnOfSettings()
 	h.warnIfUnreadable()
-	h.warnOfLateAssertions()
 	h.run(ctx)
 	if report && !h.isRefused {
 		h.reportRun()
@@ -246,48 +243,9 @@ func (w World) scenario(name string, program func(p *Process), asProcesses bool)
 	if asProcesses {
 		runAsProcesses(s)
 	}
-	scenarios.Begin(s, w.settings(asProcesses))
+	scenarios.Begin(s, w.settings())
 	w.settle(s)
 	return s
-}
-
-// serve is this test as a worker; it does not return.
-func serve(t *testing.T, b blueprint, s *scenarios.Scenario) {
-	signal.Ignore(os.Interrupt) // who has started it winds down, and ends it then
-	if err := enterHuntDir(); err != nil {
-		t.Fatal("zootest: ", err)
-	}
-	if !guest.Exact && s.HasInProcessGuests() {
-		offline.Enter()
-	}
-	if t.Failed() { // the pool reports the output of a worker that ends so
-		t.FailNow()
-	}
-	a := watch(t)
-	watched := func(s *scenarios.Scenario) *scenarios.Scenario {
-		s.GuestChecks.Failed, s.AtEnd = a.poll, append(slices.Clip(s.AtEnd), a.warnOfPrograms)
-		return s
-	}
-	s = watched(s)
-	takeDropped()
-	find := func(key string) (*scenarios.Scenario, error) {
-		if !strings.HasSuffix(key, trial.SecondForm) {
-			return s, nil
-		}
-		second, err := b.secondForm(t)
-		if err != nil {
-			return nil, err
-		}
-		a.takeLog() // what building it has logged belongs to no run
-		return watched(second), nil
-	}
-	err := worker.ServeMonitored(worker.InFile(), worker.OutFile(), find, a.monitor)
-	if err != nil {
-		t.Log(err)
-		os.Exit(1)
-	}
-	testcache.Flush()
-	os.Exit(0)
 }
 
 // goTest is one call of Hunt.
@@ -312,6 +270,14 @@ type goTest struct {
 
 	program func(*Process) // of a World; otherwise nil
 	way
+	workerRuntime
+	lost scenarios.Uncontrolled
+
+	assignment    assignment
+	raceVariables []string
+	inputLogs     inputLogs
+	reachesTest   bool // the programs of a run have captured the test
+
 	isRefused bool     // see takeBackProcesses
 	flags     []string // that workers and printed commands get after those that were typed
 }
@@ -327,7 +293,7 @@ func (h *goTest) admit() {
 	}
 	h.admitSettings()
 	h.admitAcceptances()
-	demandExact(h.t, h.scenario)
+	h.demandExact()
 }
 
 func (h *goTest) run(ctx context.Context) {
@@ -365,15 +331,20 @@ func noTime() string {
 // lastWords is what a busy machine may need to end the runs that are under way.
 const lastWords = 10 * time.Second
 
-// beforeDeadline ends while there is still time to say something: the test binary dies at
-// its deadline without a word about seeds.
-func (h *goTest) beforeDeadline() (context.Context, context.CancelFunc) {
-	deadline, ok := h.t.Deadline()
-	if !ok {
-		return context.WithCancel(context.Background())
+// reportingTime returns the deadline of a test, and how much of the time before it is reserved for the report. The test binary dies
+// at its deadline without a word about seeds.
+func reportingTime(t *testing.T) (deadline time.Time, margin time.Duration, has bool) {
+	if deadline, has = t.Deadline(); has {
+		whole := timeout() // and not what is left of it, of which hunt after hunt would leave nothing
+		margin = max(whole/10, min(whole/2, lastWords))
 	}
-	whole := timeout() // and not what is left of it, of which hunt after hunt would leave nothing
-	margin := max(whole/10, min(whole/2, lastWords))
-	h.pool.Deadline = deadline.Add(-margin / 8) // for a run that hangs
-	return context.WithDeadline(context.Background(), deadline.Add(-margin))
+	return deadline, margin, has
+}
+
+// beforeDeadline ends when that time begins.
+func beforeDeadline(t *testing.T) (context.Context, context.CancelFunc) {
+	if deadline, margin, has := reportingTime(t); has {
+		return context.WithDeadline(context.Background(), deadline.Add(-margin))
+	}
+	return context.WithCancel(context.Background())
 }

@@ -250,9 +250,10 @@ func TestSubtests(t *testing.T) {
 }
 
 func TestPatternsMeanOneTest(t *testing.T) {
-	c := command("TestLock/x")()
+	c := (&goTest{t: t}).command()()
 	require.Equal(t, os.Args[0], c.Args[0])
-	require.Equal(t, []string{"-test.run=^TestLock$/^x$", "-test.count=1", "-test.timeout=0"}, c.Args[1:4])
+	require.Equal(t, onlyTest(t.Name()), c.Args[1:4])
+	require.Equal(t, []string{"-test.run=^TestLock$/^x$", "-test.count=1", "-test.timeout=0"}, onlyTest("TestLock/x"))
 	require.Equal(t, testing.Short(), slices.Contains(c.Args[4:], "-test.short=true"))
 }
 

@@ -22,6 +22,8 @@ type Controls struct {
 	AllRunning *outcome.Outcome
 	// SecondStart are the panics that the program has whenever it starts again in one process.
 	SecondStart []outcome.Finding
+	// AlwaysReset and ResetAtKills are runs of the same plan in which the user's package variables get their first values again.
+	AlwaysReset, ResetAtKills *outcome.Outcome
 	// Original is the saved run of which this is a new judgment. Its history does not show its control runs.
 	Original *outcome.Outcome
 }

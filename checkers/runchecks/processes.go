@@ -51,6 +51,18 @@ func Processes(rules engine.Rules, needs Dependencies, roles Roles) checkers.Che
 	})
 }
 
+// GoExits is Processes for guests that are Go functions. It examines nothing in a run in which none has called os.Exit.
+func GoExits(roles Roles) checkers.Checker {
+	return checkers.New(ProcessChecker, processRules[:1], func(e *checkers.Evidence, r *checkers.Result) {
+		for i := range e.Facts {
+			if f := &e.Facts[i]; f.Kind == history.ProcessFailed {
+				r.Examined(1)
+				reportFailure(e, r, f, roles)
+			}
+		}
+	})
+}
+
 func reportFailure(e *checkers.Evidence, r *checkers.Result, f *history.Fact, roles Roles) {
 	x, who := f.Guest.Failure, r.HostName(f.Client)
 	shape, text := shapeWithoutIDs(x.Message), x.Message

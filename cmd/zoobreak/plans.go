@@ -185,16 +185,11 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 	}
 	defer os.RemoveAll(dir)
 	file := filepath.Join(dir, "told")
-	inTierB, unavailable := k.needsTierB()
-	test, err := goTestIn(k.dir, inTierB, k.tags, "-count=1", "-timeout=0", "-run", k.pattern(), ".") // a refresh hunts for each plan
+	test, err := goTestIn(k.dir, savesABuild(), k.tags, "-count=1", "-timeout=0", "-run", k.pattern(), ".") // a refresh hunts for each plan
 	if err != nil {
 		return nil, err
 	}
 	test.Env = slices.Concat(test.Environ(), k.env, []string{hunt.PlansEnv + "=" + file})
-	if unavailable != nil {
-		warnOfFallBack(unavailable)
-		test.Env = append(test.Env, tierBLostVariable(unavailable))
-	}
 	if refresh {
 		test.Env = append(test.Env, hunt.RefreshEnv+"=true")
 	}
@@ -226,19 +221,13 @@ func (k keeper) ask(refresh bool, complaints io.Writer) ([]keptLine, error) {
 	return all, nil
 }
 
-// needsTierB reports whether the stock Go runtime cannot run one of the plans, or one was saved in tier B and that tier is
-// available: tier A may stall where tier B does not, and would call a fixed plan failing. If it is wanted and not available,
-// the error says why.
-func (k keeper) needsTierB() (needs bool, unavailable error) {
-	ofTierB := slices.DeleteFunc(slices.Clone(k.repros), func(r *hunt.Repro) bool { return r == nil || tier(r.Tier) != tierB })
-	if slices.ContainsFunc(ofTierB, (*hunt.Repro).NeedsTierB) {
-		return true, nil
+// savesABuild reports whether the tests can be built on the deterministic runtime at once. Otherwise each decides for itself.
+func savesABuild() bool {
+	if asked, _ := parseTier(os.Getenv(tierEnv)); asked == tierA {
+		return false
 	}
-	if len(ofTierB) == 0 || tier(os.Getenv(tierEnv)) == tierA {
-		return false, nil
-	}
-	_, unavailable = exactToolchain("")
-	return unavailable == nil, unavailable
+	_, unavailable := exactToolchain("")
+	return unavailable == nil
 }
 
 // pattern means the tests whose plans can be read; of a file that cannot, its name says which test it is for.

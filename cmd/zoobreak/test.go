@@ -17,16 +17,17 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/exact"
+	"github.com/zoobreak/zoobreak/sim/exact/overlay"
 	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 func testCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "test [--seeds FIRST..LAST] [--schedule ORDER] [--tier A|B] [go test arguments]",
-		Short: "Run go test deterministically",
-		Long: `Test runs go test on a patched Go runtime in which the seed decides the order of goroutines, map iteration
-and select, so that failures of zootest.Hunt replay exactly. The patch is applied to a cached overlay, not to
-your Go installation. The first build takes about a minute.
+		Short: "Run go test with one build, on the deterministic runtime",
+		Long: `Under plain go test, a hunt builds a second binary on a patched Go runtime, in which the seed decides the order
+of goroutines, map iteration and select. Test builds only that one, and runs all tests in it. The patch is
+applied to a cached overlay, not to your Go installation.
 
   --seeds FIRST..LAST  the seeds that each zootest.Hunt runs
   --schedule ORDER     goroutine order: fifo, random:N, pct:N, random-fine:N or pct-fine:N
@@ -87,14 +88,12 @@ func goTest(own map[string]string, args []string) error {
 		return usage("test runs go test: %v", err)
 	}
 	c := exec.Command("go", append([]string{"test"}, args...)...)
-	if t != tierA {
-		if inTierB, why := exactGoTest(args); why == nil {
-			c = inTierB
-		} else if err := fallBack(t, why); err != nil {
-			return err
-		} else {
-			env = append(env, tierBLostVariable(why))
-		}
+	if t == tierA {
+		env = append(env, tierEnv+"="+string(tierA))
+	} else if inTierB, why := exactGoTest(args); why == nil {
+		c = inTierB
+	} else if t == tierB { // otherwise each test builds its own copy, or says why it cannot
+		return fallBack(t, why)
 	}
 	relay, stopRelay := progress.Relay(os.Stderr)
 	defer stopRelay()
@@ -123,6 +122,9 @@ func exactGoTest(args []string) (*exec.Cmd, error) {
 		return nil, err
 	}
 	build = build.KeepingTag(exact.Tag)
+	if linker := build.Value("ldflags"); linker != "" {
+		build.Flags = append(build.Flags, "-ldflags="+linker+" "+overlay.KeepSymbols)
+	}
 	prebuild(toolchain, "", build)
 	return toolchain.Command("", slices.Concat([]string{"test"}, build.Args(), rest)...), nil
 }

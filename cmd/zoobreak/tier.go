@@ -1,7 +1,6 @@
 package main
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -32,7 +31,7 @@ const (
 	tierA   tier = "A" // on the stock Go runtime
 	tierB   tier = "B" // exactly, or not at all
 	anyTier tier = ""  // exactly if that is possible
-	tierEnv      = "ZOOBREAK_TIER"
+	tierEnv      = self.TierEnv
 )
 
 // addTier gives a command the flag.
@@ -99,12 +98,6 @@ func tierBLost(why error) history.Warning {
 		return warnings.ModeLost(mode, unfit.Release, lost, "select an earlier release of Go with GOTOOLCHAIN, or update zoobreak")
 	}
 	return warnings.ModeLost(mode, "this build", lost, printable.Line(why.Error()))
-}
-
-// tierBLostVariable makes the tests of a go test that falls back give that warning.
-func tierBLostVariable(why error) string {
-	text, _ := json.Marshal(tierBLost(why)) // strings always encode
-	return self.TierBLostEnv + "=" + string(text)
 }
 
 // exactToolchain returns the go command of a directory, set up to build for tier B.

@@ -95,6 +95,14 @@ type Rules struct {
 	GoClientsExpand     bool // ${NAME} in their arguments and variables is replaced, as in a scenario file
 	GoClientsNeedNonPIE bool // the runtime of a position-independent test binary is not read
 
+	// The guests that are Go functions.
+	GuestsUseRealFiles     bool // one without a disk reads and changes the files of the real machine
+	VariablesExcuseNothing bool // a failure stands although it needs a package variable that real processes would not share
+	ExitsEndTheWorker      bool // os.Exit in a client ends the process of the simulator
+
+	// ParentsHaveData gives the data "0" to the nodes that the background writer creates above its own.
+	ParentsHaveData bool
+
 	// EtcdSnapshotsUnsynced leaves it to etcd to sync a received database, in the cluster that examples/etcd has for users' clients.
 	EtcdSnapshotsUnsynced bool
 

@@ -2,7 +2,7 @@ package engine
 
 const (
 	// Latest is the engine of newly drawn plans.
-	Latest = 14
+	Latest = 15
 	// oldest is the first engine with real processes. A plan that names an earlier one, or none, has its rules.
 	oldest = 5
 )
@@ -88,6 +88,11 @@ func For(engine int) Rules {
 		GoLoopsUnnoticed:    until(13),
 		GoClientsExpand:     until(13),
 		GoClientsNeedNonPIE: until(13),
+
+		GuestsUseRealFiles:     until(14),
+		ExitsEndTheWorker:      until(14),
+		VariablesExcuseNothing: until(14),
+		ParentsHaveData:        until(14),
 
 		BasicSockets:    until(5),
 		StoppedResolve:  until(7),

@@ -270,6 +270,8 @@ type Outcome struct {
 	// Limits are where guests depended on something that is not simulated. Doubts are the failures that they can explain.
 	Limits []history.Limit `json:"limits,omitempty"`
 	Doubts []Doubt         `json:"doubts,omitempty"`
+	// Memory is what Go guests have changed outside their own goroutines, if the test watches that.
+	Memory Memory `json:"memory,omitzero"`
 	// EndedBy is the limit that kept the run from reaching its end, if one did.
 	EndedBy *history.Limit `json:"ended_by,omitempty"`
 	// Setup, DiedAtStart and NothingReadBack are those of history.End.

@@ -27,10 +27,10 @@ func (r *Result) gaps() (lines []string) {
 	if len(s.Faults) == 0 && !r.Verbose {
 		lines = append(lines, "Not tested: any fault.")
 	}
-	if slices.ContainsFunc(s.Config.Strongest(), func(x *scenarios.Scenario) bool { return scenarios.SparesClients(x) }) {
+	if slices.ContainsFunc(s.Config.Scenarios, func(x *scenarios.Scenario) bool { return scenarios.SparesClients(x) }) {
 		lines = append(lines, "Not tested: restarts of your program; "+r.Advice.Restarts+".")
 	}
-	if slices.ContainsFunc(s.Config.Strongest(), func(x *scenarios.Scenario) bool { return scenarios.LacksThorough(x) }) {
+	if slices.ContainsFunc(s.Config.Scenarios, func(x *scenarios.Scenario) bool { return scenarios.LacksThorough(x) }) {
 		lines = append(lines, "Not tested: what production can do over minutes; "+r.Advice.Thorough+".")
 	}
 	if fired, all, _ := caveats.Count(s.Aimed); 0 < fired && fired < all {

@@ -97,10 +97,12 @@ type Mode string
 
 // The modes.
 const (
-	ReviveKilled Mode = "revive-killed" // killed incarnations may wind down some time after the faults
-	SecondRun    Mode = "second-run"    // the plan runs twice in one process, and the second outcome is the result
-	EraseData    Mode = "erase-data"    // see scenarios.Options.EraseData
-	Hasty        Mode = "hasty"         // see scenarios.Options.Hasty
+	ReviveKilled Mode = "revive-killed"  // killed incarnations may wind down some time after the faults
+	SecondRun    Mode = "second-run"     // the plan runs twice in one process, and the second outcome is the result
+	EraseData    Mode = "erase-data"     // see scenarios.Options.EraseData
+	Hasty        Mode = "hasty"          // see scenarios.Options.Hasty
+	ResetAtKills Mode = "reset-at-kills" // a kill gives the user's package variables their first values
+	ResetAlways  Mode = "reset-always"   // they get those whenever all guests are blocked
 )
 
 // For returns the same trial with another purpose.

@@ -3,7 +3,6 @@ package worker
 import (
 	"bufio"
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -13,15 +12,12 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/history/traceback"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/internal/lib/lifeline"
-	"github.com/zoobreak/zoobreak/internal/lib/secret"
-	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
@@ -45,8 +41,11 @@ type child struct {
 	deadline time.Time   // zero: none
 	gaveUp   atomic.Bool // it was killed because it said nothing
 	unwatch  func() bool // ends the watch for an interrupt; nil outside a pool
-	release  func()      // frees its lifeline
+	release  func()      // ends its children, and removes its layer
 }
+
+// outputPatience is how long a process that a worker has left behind may keep its standard error open.
+const outputPatience = time.Second
 
 func (p *Pool) start(cmd *exec.Cmd) (*child, error) {
 	inR, inW, err := os.Pipe()
@@ -58,10 +57,15 @@ func (p *Pool) start(cmd *exec.Cmd) (*child, error) {
 		return nil, err
 	}
 	c := &child{cmd: cmd, in: inW, out: outR, answers: json.NewDecoder(bufio.NewReaderSize(outR, 1<<16)), patience: p.Patience}
-	cmd.Env = p.environment(cmd.Env)
-	cmd.Stderr = &c.stderr
+	private := newLayer()
+	cmd.Env = append(p.environment(cmd.Env), private.variables()...)
+	cmd.Stderr, cmd.WaitDelay = &c.stderr, outputPatience
 	give(cmd, p.way, inR, outW)
-	c.release, err = lifeline.Start(cmd)
+	endGroup, err := lifeline.StartGroup(cmd)
+	c.release = func() {
+		endGroup()
+		private.remove()
+	}
 	inR.Close()
 	outW.Close()
 	if err != nil {
@@ -136,6 +140,9 @@ func (c *child) readProtocol() error {
 func (c *child) killIfSilent() *time.Timer {
 	return time.AfterFunc(c.left(), func() {
 		c.gaveUp.Store(true)
+		if c.cmd.Process.Signal(syscall.SIGQUIT) == nil { // Go prints all stacks, and exits
+			time.Sleep(outputPatience)
+		}
 		c.cmd.Process.Kill()
 	})
 }
@@ -177,69 +184,6 @@ func (c *child) end() {
 	}
 }
 
-// lost is the outcome of a run whose worker ended without one.
-func lost(q trial.Trial, c *child) *outcome.Outcome {
-	if o := crashedFromOutside(q, c.stderr.String()); o != nil {
-		return o
-	}
-	if c.slow && c.gaveUp.Load() {
-		return tooSlow(q, slowFactor*c.patience)
-	}
-	what, why := "crashed", cmp.Or(firstPanic(c.stderr.String()), c.cmd.ProcessState.String())
-	if c.gaveUp.Load() {
-		what, why = "hung", fmt.Sprintf("it had said nothing for %v", c.patience)
-	} else if c.cmd.ProcessState.ExitCode() == exitRunaway {
-		what = "hung"
-	}
-	where := culprit(c.stderr.String())
-	if where != "" {
-		where = ", in " + where
-	}
-	unmasked := "worker-" + what + ": " + scenarios.Shape(why)
-	why = secret.NewSet(secret.FromProcess(), nil).Mask().Text(why)
-	f := outcome.Finding{
-		Checker: "worker", Rule: "worker-" + what, Class: outcome.Bug,
-		Signature: "worker-" + what + ": " + scenarios.Shape(why),
-		Message:   "the process that ran this plan " + what + ": " + why + where,
-		Quote:     "A program under test neither crashes nor hangs its process.",
-	}
-	if f.Signature != unmasked {
-		f.Aliases = f.Aliases.With(f.Signature, unmasked)
-	}
-	if what == "crashed" {
-		_, f.Stack = traceback.Parse(c.stderr.String())
-	}
-	o := &outcome.Outcome{Scenario: q.Of.Name, Seed: label(q), Checks: []outcome.Check{failedCheck(f)}, Faults: []outcome.FaultCount{}, Plan: q.Plan}
-	o.Settle(0)
-	return o
-}
-
-// failedCheck is the check that has found this, and looked at nothing else.
-func failedCheck(f outcome.Finding) outcome.Check {
-	check := outcome.Check{Name: f.Checker, Examined: 1, Findings: []outcome.Finding{f}}
-	check.Settle()
-	return check
-}
-
-// label names the seed that the request's plan is of.
-func label(q trial.Trial) string {
-	if p, err := scenarios.ParsePlan(q.Plan); err == nil {
-		return p.Seed
-	}
-	return q.Seed.String()
-}
-
-// firstPanic picks the line that says why, and where.
-func firstPanic(stderr string) string {
-	lines := strings.Split(strings.TrimSpace(strings.TrimPrefix(stderr, coverageWarning)), "\n")
-	for _, l := range lines {
-		if strings.HasPrefix(l, "panic:") || strings.HasPrefix(l, "fatal error:") {
-			return l
-		}
-	}
-	return lines[len(lines)-1]
-}
-
 // tail keeps the last bytes of a stream. It is written by the goroutine that copies a
 // child's output and read after the child ended.
 type tail struct {
@@ -247,7 +191,7 @@ type tail struct {
 	buf bytes.Buffer
 }
 
-const tailSize = 1 << 16
+const tailSize = 1 << 20 // a dump of all goroutines must fit
 
 func (t *tail) Write(b []byte) (int, error) {
 	t.mu.Lock()

@@ -17,25 +17,14 @@ func (p *Pool) CoverageMetadata() ([]byte, error) {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	cmd := p.command()
-	cmd.Env = append(cmd.Env, "GOCOVERDIR="+dir)
-	c, err := p.start(cmd)
-	if err != nil {
-		return nil, err
-	}
-	c.deadline = p.Deadline
-	defer c.release()
-	defer c.out.Close()
-	defer c.killIfSilent().Stop()
-	c.in.Close()
-	ended := c.cmd.Wait()
+	ended := p.RunIdle("GOCOVERDIR=" + dir)
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
 		if strings.HasPrefix(e.Name(), "covmeta.") {
 			return os.ReadFile(filepath.Join(dir, e.Name()))
 		}
 	}
-	if c.left() <= 0 {
+	if errors.Is(ended, trial.ErrDeadline) {
 		return nil, trial.ErrDeadline
 	}
 	return nil, errors.Join(errors.New("a worker wrote no coverage metadata"), ended, err)

@@ -87,6 +87,33 @@ func (p *Pool) Close() {
 	}
 }
 
+// RunIdle starts a worker with further variables, gives it no request, and waits for its end.
+func (p *Pool) RunIdle(variables ...string) error {
+	cmd := p.command()
+	cmd.Env = append(cmd.Env, variables...)
+	c, err := p.start(cmd)
+	if err != nil {
+		return err
+	}
+	c.deadline = p.Deadline
+	defer c.release()
+	defer c.out.Close()
+	defer c.killIfSilent().Stop()
+	c.in.Close()
+	if err = c.cmd.Wait(); err != nil && c.left() <= 0 {
+		return trial.ErrDeadline
+	}
+	return err
+}
+
+// EndWorkers is Close for a pool that may be used again.
+func (p *Pool) EndWorkers() {
+	p.Close()
+	for range p.Size() {
+		p.idle.put(nil)
+	}
+}
+
 // carrier is a pool as its lab sees it.
 type carrier struct{ *Pool }
 

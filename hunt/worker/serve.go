@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/hunt/codecov"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 	"github.com/zoobreak/zoobreak/scenarios"
+	"github.com/zoobreak/zoobreak/sim/exact/layer"
 	"github.com/zoobreak/zoobreak/sim/host/trap/affinity"
 	"github.com/zoobreak/zoobreak/sim/host/trap/tape"
 )
@@ -64,6 +65,7 @@ func placeAssertions(f *outcome.Finding, log *history.Log) {
 
 // ServeMonitored is Serve with a monitor.
 func ServeMonitored(in io.Reader, out io.Writer, find func(string) (*scenarios.Scenario, error), monitor Monitor) error {
+	layer.Pause()
 	requests, answers := json.NewDecoder(in), json.NewEncoder(out)
 	find = once(find)
 	kept := &workerState{inputs: pathSet{}}
@@ -175,7 +177,7 @@ func writer(answers *json.Encoder, disposable bool) (write func(answer), end fun
 	go func() {
 		for a := range outcomes {
 			a.Outcome.WallNS, a.CPU = int64(time.Since(start)), cpuTime()-cpu
-			a.Disposable = disposable
+			a.Disposable = disposable && !a.Outcome.Memory.IsChanged() // the test may check that memory after its hunt
 			answers.Encode(a)
 			written <- struct{}{}
 		}

@@ -59,6 +59,8 @@ func (r *servedRun) run() (clean bool) {
 	return clean
 }
 
+var resets = map[trial.Mode]scenarios.Resets{trial.ResetAtKills: scenarios.ResetAtKills, trial.ResetAlways: scenarios.ResetAlways}
+
 func (r *servedRun) options() scenarios.Options {
 	q := r.request
 	o := scenarios.Options{
@@ -73,6 +75,7 @@ func (r *servedRun) options() scenarios.Options {
 		ReviveKilled: q.Mode == trial.ReviveKilled,
 		EraseData:    q.Mode == trial.EraseData,
 		Hasty:        q.Mode == trial.Hasty,
+		Resets:       resets[q.Mode],
 		Variation:    q.Variation,
 		Questions:    &r.questions,
 		Ended:        func() { r.judging.lap() },

@@ -25,6 +25,9 @@ var InProcess = &Kind{
 	MaxIncarnations: guest.MaxLives,
 }
 
+// InExactWorker is InProcess as a program on the stock runtime sees it whose workers have the deterministic one.
+var InExactWorker = &Kind{Controlled: true, deterministic: true, tier: "B", MaxIncarnations: guest.MaxLives}
+
 // RealProcess is the kind of guests that are commands.
 var RealProcess = &Kind{Controlled: true, deterministic: true, tier: "process"}
 
@@ -37,7 +40,9 @@ func (kinds Kinds) Controlled() bool {
 }
 
 // HasInProcess reports whether a guest is a Go function.
-func (kinds Kinds) HasInProcess() bool { return slices.Contains(kinds, InProcess) }
+func (kinds Kinds) HasInProcess() bool {
+	return slices.Contains(kinds, InProcess) || slices.Contains(kinds, InExactWorker)
+}
 
 // HasRealProcesses reports whether a guest is a command.
 func (kinds Kinds) HasRealProcesses() bool { return slices.Contains(kinds, RealProcess) }
@@ -52,6 +57,8 @@ func (kinds Kinds) Tier() string {
 	switch {
 	case len(kinds) == 0:
 		return "exact"
+	case slices.Contains(kinds, InExactWorker):
+		return InExactWorker.tier
 	case kinds.HasInProcess():
 		return InProcess.tier
 	default:

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/scenarios"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 // ReadWithClients reads a scenario file or a Compose file that has servers, and adds clients that are Go functions. They start
@@ -63,6 +62,3 @@ func (r role) forScenario(dir string) scenarios.Role {
 func (f *File) hasGoClients() bool {
 	return slices.ContainsFunc(f.Roles, func(r role) bool { return r.inGo != nil })
 }
-
-// controlsClients reports whether faults can hit the processes of all clients, and not only their network.
-func (f *File) controlsClients() bool { return guest.Exact || !f.hasGoClients() }

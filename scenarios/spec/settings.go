@@ -138,7 +138,7 @@ func (f *File) typedSettings(s *scenarios.Scenario) settings.Settings {
 		x.Date, x.AllChecks = f.Date.Time, f.Checks == allChecks
 	}
 	for _, name := range f.With {
-		x.AddIf(settings.ModeOf(name).Needs&settings.ControlledClients == 0 || s.Clients > 0 && f.controlsClients(), name)
+		x.AddIf(settings.ModeOf(name).Needs&settings.ControlledClients == 0 || s.Clients > 0, name)
 	}
 	return x
 }
@@ -150,6 +150,7 @@ func (f *File) resolve(text []byte, base *scenarios.Scenario, r settings.Request
 		return x, err
 	}
 	facts := scenarios.Facts(base) | settings.OwnTest | settings.Buildable | settings.Programs.If(len(f.Roles) > 0)
+	facts |= settings.ControlledClients.If(f.hasGoClients()) // their test leaves out what its runtime lacks
 	r.Expects = f.Expects != ""
 	x, err = r.With(facts, entries...).Resolve(f.typedSettings(base))
 	if wrong := new(settings.Error); errors.As(err, &wrong) && wrong.Source == settings.File {

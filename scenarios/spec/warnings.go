@@ -44,8 +44,6 @@ func (f *File) whyIdle(x settings.Mode, s *scenarios.Scenario) string {
 	case x.Name == settings.Thorough, x.Name == settings.Threads:
 	case !ofServers && s.Clients == 0:
 		return "it hits only clients, and the file has none; servers are killed and paused by default, and have server-clocks"
-	case !ofServers && !f.controlsClients():
-		return "Go clients do not get this fault under plain go test; run the test with zoobreak test"
 	case !ofServers && !exposes(false):
 		return "it hits only clients, and they are all spared"
 	case ofServers && !exposes(true):

@@ -21,6 +21,18 @@ func HookPanic(f func(value any)) { panicHook = f }
 // HookExit has f called at the start of os.Exit, whoever calls it.
 func HookExit(f func(code int)) { exitHook = f }
 
+// HookInputs has f called for each variable and file that any goroutine reads through package os. Op is that of go test's log.
+func HookInputs(f func(op, name string)) { inputHook = f }
+
+// HideBubbles leaves the goroutines of all bubbles out of runtime.Stack from now on.
+func HideBubbles() { hidesBubbles = true }
+
+//go:linkname inputHook internal/testlog.exactInputHook
+var inputHook func(op, name string)
+
+//go:linkname hidesBubbles runtime.exactHidesBubbles
+var hidesBubbles bool
+
 // OutsideWakes counts the channel operations by which a goroutine or timer outside a bubble has
 // woken a guest in it. They happen in real time, so they make a run nondeterministic.
 func OutsideWakes() uint64 { return outsideWakes() }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/clock/kernel"
+	"github.com/zoobreak/zoobreak/sim/host/guestfs"
 	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
@@ -40,6 +41,9 @@ type Bubble struct {
 	dialers   map[callers]*dialer
 	sites     *callSites // nil unless the options ask for them
 	scheduler scheduler
+	files     guestfs.Files
+	tornDown  chan struct{} // closed when Teardown begins
+	visit     visit
 	ran       bool // programs may have run since the end of the last Settle
 	woken     bool // a program may have become runnable since the last wait; tier B asks the runtime instead
 }
@@ -76,7 +80,7 @@ func (b *Bubble) live(o Options, body func(*Bubble)) error {
 	b.start = trueTime()
 	b.timer = time.NewTimer(time.Hour)
 	b.timer.Stop()
-	b.inbox.kick = make(chan struct{}, 1)
+	b.inbox.kick, b.tornDown = make(chan struct{}, 1), make(chan struct{})
 	b.c = newForeign()
 	body(b)
 	clean := b.Teardown()

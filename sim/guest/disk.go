@@ -20,18 +20,21 @@ import (
 // Each incarnation gets another name for it, because libraries keep package-level state by path; earlier names stay valid.
 // Dir panics if the process's role has no disk.
 func (p *Process) Dir() string {
-	if p.files == nil {
-		panic("guest: " + p.spec.Name + " calls Dir and has no disk: set Disk in its role, and run the test with zoobreak test")
+	if p.spec.Disk == nil {
+		panic("guest: " + p.spec.Name + " calls Dir and has no disk: set Disk in its role")
 	}
 	return guestfs.RootOf(p.number)
 }
 
-// mount gives the process its use of the disk, if the machine has one.
+// mount gives the process its use of its host's files.
 func (p *Process) mount() {
-	if p.machine.Disk != nil {
+	env := &diskEnv{p: p, noise: p.machine.Key.Of("disk"), callers: map[callers]*diskCaller{}}
+	if p.machine.Disk == nil && p.spec.OwnFiles && Exact && guestfs.Supported {
+		p.files = p.b.files.Mount(p.spec.Index, env, p.number)
+	} else if p.machine.Disk != nil {
 		p.syncs = syncs{p: p, waiting: map[uint64]chan struct{}{}}
 		p.syncs.actor = p.b.k.Register(fmt.Sprintf("disk of %s, incarnation %d", p.spec.Name, p.machine.Incarnation), &p.syncs)
-		p.files = guestfs.Mount(p.machine.Disk, &diskEnv{p: p, noise: p.machine.Key.Of("disk"), callers: map[callers]*diskCaller{}}, p.number)
+		p.files = guestfs.Mount(p.machine.Disk, env, p.number)
 	}
 }
 
@@ -108,6 +111,10 @@ func (c *diskCaller) Site() *history.Site {
 
 // Refused explains the error once. The error itself has the path, which may differ between machines.
 func (e *diskEnv) Refused() {
+	if e.p.spec.Disk == nil {
+		e.p.refused("change a device, or a file in /proc or /sys", withoutItRemedy)
+		return
+	}
 	e.p.refused("change a file outside its simulated disk", "keep files under p.Dir(), which is "+e.p.Dir())
 	if !e.refused.Swap(true) {
 		e.p.explainf("refused to change a file outside the simulated disk%s; keep files under p.Dir(), which is %s", callSite(), e.p.Dir())

@@ -12,7 +12,7 @@ import (
 )
 
 func init() {
-	exact.HookExit(func(code int) { crashed(fmt.Sprintf("os.Exit(%d)", code)) })
+	exact.HookExit(exits)
 	exact.HookPanic(func(value any) { crashed(fmt.Sprint(value)) })
 	exact.HookSyncPoints(func() { exact.Current().(*Process).reachSyncPoint() })
 	exact.HookIdentity(func() (string, int) {
@@ -24,6 +24,37 @@ func init() {
 // maxRealPID is the greatest process id that Linux allows. Those of guests are above it, so that a guest which
 // signals its own id reaches no real process.
 const maxRealPID = 1 << 22
+
+// exits is called by os.Exit. It does not return in a guest that can end alone.
+func exits(code int) {
+	p, ok := exact.Current().(*Process)
+	if !ok || p.spec.Exits == nil || p.wasRefused() {
+		crashed(fmt.Sprintf("os.Exit(%d)", code))
+		return
+	}
+	if !p.over() {
+		p.post(0, exitRequest{code, takeCallers()})
+		<-p.b.tornDown
+	}
+	runtime.Goexit()
+}
+
+// exitRequest stops all goroutines of a process, until its supervisor kills it in the same instant.
+type exitRequest struct {
+	code int
+	from callers
+}
+
+func (r exitRequest) apply(p *Process) {
+	if p.over() || p.dead.Load() || p.hasExited {
+		return
+	}
+	p.hasExited = true
+	exact.Pause(p.number)
+	x := Exit{Code: r.code, Breaks: p.breaks, LastLine: p.machine.Record.LastLine(), Stack: sites(fromCaller(r.from.frames()))}
+	x.WasTold, x.Record = !p.Running(), p.machine.Record
+	p.spec.Exits(x)
+}
 
 // crashed is called when a goroutine is about to end the operating system's process. It ends only the guest, and
 // does not return, for a server, for what is left of a killed guest, and after a refused call, which the history must keep.

@@ -3,6 +3,7 @@ package guest
 import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/sim/exact"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 // MaxLives is how many incarnations all in-process guests of a world can have together.
@@ -25,6 +26,15 @@ func (p Incarnation) Kill() {
 	p.machine.Record.Kill()
 	if p.files != nil {
 		p.files.Detach()
+	}
+}
+
+// End is Kill for a client that has exited for good. It closes the connections too.
+func (p Incarnation) End() {
+	if p.Alive() {
+		p.machine.Record.Do(record.Returned{})
+		p.Kill()
+		p.spec.Host.Kill()
 	}
 }
 

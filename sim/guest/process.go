@@ -33,7 +33,7 @@ type Spec struct {
 	Resource net.Addr // where the counters are; empty if the world has none
 	Seed     rng.Key
 
-	Disk   *fs.Disk    // nil: the program uses the real file system
+	Disk   *fs.Disk    // nil: see OwnFiles
 	Points CrashPoints // nil: no fault waits for one
 	// SyncPointsFrom is the instant before which Points awaits no synchronization point. Those are too frequent to ask at each.
 	SyncPointsFrom clock.Instant
@@ -52,6 +52,11 @@ type Spec struct {
 	CPU    *cpu.Core    // nil: no fault slows the program
 	Delays *delays.Host // nil: no fault delays its goroutines
 	Rules  ProgramRules
+	// OwnFiles gives a program without a Disk private files, where the runtime allows that. Otherwise it uses the real ones.
+	OwnFiles bool
+	// Exits, if set, is called by the driver when a client has called os.Exit, and must kill it. Otherwise that ends the simulator.
+	Exits func(Exit)
+
 	// ServerNames, if set, are given to the program in place of Servers.
 	ServerNames []string
 }
@@ -89,7 +94,7 @@ type Process struct {
 	began        bool
 	main         atomic.Int64 // the goroutine that runs the program
 	lent         lentSockets
-	files        *guestfs.Session // nil: it has no disk
+	files        *guestfs.Session // nil: it uses the real files
 	syncs        syncs
 
 	transport atomic.Value // its copy of http.DefaultTransport, once it has used that
@@ -100,6 +105,9 @@ type Process struct {
 	number int // of the process in the bubble
 
 	outgoing []outgoing
+	breaks   []clock.Instant // see Exit
+	//lint:ignore U1000 only the deterministic runtime can end one guest
+	hasExited bool
 }
 
 // NewProcess makes a process and gives it to its host. For the driver.

@@ -23,6 +23,7 @@ func (p *Process) post(conn uint64, r request) {
 
 // await posts a request and blocks until the driver has applied it.
 func (p *Process) await(r request) {
+	p.b.visit.refuseWait()
 	w := awaited{r, make(chan struct{})}
 	p.post(0, w)
 	<-w.done
@@ -65,6 +66,10 @@ func (p *Process) recordNow(r record.Request) {
 		p.own.link.Do(r)
 		return
 	}
+	if p.b.visit.is() { // the caller is the driver
+		p.machine.Record.Do(r)
+		return
+	}
 	p.await(recorded{r})
 }
 
@@ -91,6 +96,7 @@ func (p *Process) performUntil(ctx context.Context, s record.Step) *record.Task 
 }
 
 func (p *Process) submit(s record.Step) (*record.Task, <-chan struct{}) {
+	p.b.visit.refuseWait()
 	done := make(chan struct{})
 	t := &record.Task{Step: s, Done: func() {
 		p.b.woken = true

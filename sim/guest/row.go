@@ -45,7 +45,7 @@ func (p *Process) visit(ctx context.Context, name string, write bool, do func() 
 		return err
 	}
 	step := p.reach(name).step(write, 0)
-	step.Apply, step.State = do, p.b.copyShared
+	step.Apply, step.State = p.b.visiting(p, do), p.b.copyShared
 	t := p.performUntil(ctx, step)
 	if t.Outcome == record.Canceled {
 		return ctx.Err()
@@ -64,6 +64,15 @@ func Shared[T any](p *Process) *T {
 		p.b.modeled.Store(reflect.TypeFor[T](), v)
 	}
 	return v.(*T)
+}
+
+// HasSharedState reports whether a program has used Shared, Query or Effect.
+func (b *Bubble) HasSharedState() (has bool) {
+	b.modeled.Range(func(any, any) bool {
+		has = true
+		return false
+	})
+	return has || b.visit.hasBeen
 }
 
 // Share makes v the value that Shared returns for its type. Only the simulator calls this, before any guest runs.

@@ -9,8 +9,8 @@ import (
 	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 )
 
-// A unix socket of a guest with a disk has a file at its path. Programs change its mode, and it outlasts a kill,
-// so that the next incarnation must remove it. Other guests share the real file system, and get no file.
+// A unix socket has a file at its path. Programs change its mode, and it outlasts a kill, so that the next incarnation must
+// remove it. A guest that uses the real file system gets no file.
 
 func (p *Process) needsSocketFile(a socket.Addr) bool {
 	return p.files != nil && a.Path != "" && a.Path[0] != 0

@@ -26,7 +26,14 @@ func withStacks(call func() syscall.Errno) syscall.Errno {
 func (b *Bubble) socketConfig(spec Spec) socket.Config {
 	return socket.Config{
 		Names: b.names(&spec), Deferred: true, Reprobe: func() { b.prober.stale.Store(true) },
-		Tap: func(port net.Port) socket.Tap { return spec.decode(port) }, Reset: spec.Reset,
+		Reset: spec.Reset,
+		Tap: func(port net.Port) socket.Tap {
+			tap := spec.decode(port)
+			if tap == nil || spec.Exits == nil {
+				return tap
+			}
+			return b.notingBreaks(spec.Index, tap)
+		},
 	}
 }
 

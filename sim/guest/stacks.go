@@ -76,12 +76,13 @@ func parseGoroutines(text string) (list []goroutine) {
 	return list
 }
 
-// parseHeader reads "goroutine 7 [chan receive (durable), 2 minutes, synctest bubble 1]:".
+// parseHeader reads "goroutine 7 [chan receive (durable), 2 minutes, synctest bubble 1] {label: value}:".
 func parseHeader(line string) (g goroutine) {
 	line, _ = strings.CutPrefix(line, "goroutine ")
 	id, rest, _ := strings.Cut(line, " [")
 	g.id, _ = strconv.Atoi(id)
-	parts := strings.Split(strings.TrimSuffix(rest, "]:"), ", ")
+	states, _, _ := strings.Cut(rest, "]")
+	parts := strings.Split(states, ", ")
 	g.state, g.durable = strings.CutSuffix(parts[0], " (durable)")
 	for _, p := range parts[1:] {
 		if n, ok := strings.CutPrefix(p, "synctest bubble "); ok {

@@ -27,6 +27,7 @@ func (b *Bubble) Teardown() (clean bool) {
 
 func (b *Bubble) teardown() bool {
 	b.over.Store(true)
+	close(b.tornDown)
 	for _, p := range b.processes {
 		p.tearDown()
 	}

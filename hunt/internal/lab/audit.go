@@ -90,7 +90,7 @@ func (r *Runner) due(t trial.Trial, o *outcome.Outcome) bool {
 		return false
 	case a.isolation != nil: // since this run began
 		return true
-	case !auditable(o):
+	case !auditable(t.Of.Tier, o):
 		return false
 	}
 	a.reused++
@@ -103,9 +103,9 @@ func (r *Runner) due(t trial.Trial, o *outcome.Outcome) bool {
 
 // auditable reports whether a difference from a new process would mean anything. Runs without guests keep no state.
 // Tier A runs may differ anyway, so they count only if they crashed on a channel or timer of an earlier run's bubble.
-func auditable(o *outcome.Outcome) bool {
+func auditable(tier string, o *outcome.Outcome) bool {
 	return o.Exact && o.Tier != "exact" || slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool {
-		return f.Rule == "worker-crashed" && (guest.Exact || strings.Contains(f.Signature, "synctest"))
+		return f.Rule == "worker-crashed" && (tier == "B" || guest.Exact || strings.Contains(f.Signature, "synctest"))
 	})
 }
 

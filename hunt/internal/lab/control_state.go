@@ -89,3 +89,23 @@ func panicked(o *outcome.Outcome) int {
 	}
 	return o.History.End.Abort.Client
 }
+
+// controlVariables asks whether a failure depends on the user's package variables, which each real process would have to itself.
+// If the test shares memory on purpose, its clients are meant to meet there, so only what survives a kill is in question.
+func controlVariables(r *Runner, m made) (trial.Result, error) {
+	out := m.Result.Outcome
+	if !m.mayShareState() || len(out.Findings()) == 0 || len(out.Memory.Variables) == 0 || m.Mode != "" {
+		return m.Result, nil
+	}
+	control := trial.Trial{Purpose: trial.Control, Of: m.Of, Source: m.Source, Keep: trial.Sample, Fresh: true, Mode: trial.ResetAlways}
+	var c judge.Controls
+	var err error
+	if c.AlwaysReset, err = r.Outcome(control); err == nil && out.Memory.AtKill && c.AlwaysReset.Digest != out.Digest {
+		control.Mode = trial.ResetAtKills
+		c.ResetAtKills, err = r.Outcome(control)
+	}
+	if err == nil {
+		judge.ReviewVariables(out, c, m.Of.Scenario != nil && m.Of.Scenario.HasSecondForm)
+	}
+	return m.Result, err
+}

@@ -35,6 +35,7 @@ func init() { // they call Run, which reads the list
 		{trial.Controls, controlHabits},
 		{trial.Controls, controlReturns},
 		{trial.Controls, controlStalls},
+		{trial.Controls, controlVariables},
 		{trial.Controls, controlVersions},
 		{trial.Audits, auditReuse},
 		{trial.Audits, auditSaved},

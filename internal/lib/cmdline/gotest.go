@@ -65,6 +65,16 @@ func (b Build) Args() (args []string) {
 	return append(args, b.Flags...)
 }
 
+// Value returns that of the last flag with a name, such as "ldflags", or "".
+func (b Build) Value(name string) (value string) {
+	for _, flag := range b.Flags {
+		if v, found := strings.CutPrefix(flag, "-"+name+"="); found {
+			value = v
+		}
+	}
+	return value
+}
+
 // KeepingTag returns b with a tag that GOFLAGS sets, and that a -tags flag would otherwise drop.
 func (b Build) KeepingTag(tag string) Build {
 	if b.Tags != nil && !slices.Contains(b.Tags, tag) {
@@ -76,7 +86,7 @@ func (b Build) KeepingTag(tag string) Build {
 // The flags of go test, as far as ParseBuild must know them.
 var (
 	buildSwitches = []string{"race", "msan", "asan", "trimpath"}
-	buildValues   = []string{"C", "tags", "overlay", "mod", "modfile", "gcflags", "ldflags", "asmflags"}
+	buildValues   = []string{"C", "tags", "overlay", "mod", "modfile", "gcflags", "ldflags", "asmflags", "buildmode", "pgo"}
 	otherValues   = []string{"run", "skip", "bench", "list", "fuzz", "exec", "toolexec", "o", "outputdir"} // their values may look like flags
 )
 

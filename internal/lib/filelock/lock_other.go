@@ -1,10 +1,8 @@
-//go:build !linux
+//go:build !linux && !darwin
 
 package filelock
 
 import "errors"
 
-// Lock fails, because only real processes need it.
-func Lock(string) (unlock func() error, err error) {
-	return nil, errors.New("files are locked on Linux only")
-}
+// Lock fails on this system.
+func Lock(string) (unlock func() error, err error) { return nil, errors.ErrUnsupported }

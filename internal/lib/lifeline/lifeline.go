@@ -2,6 +2,7 @@ package lifeline
 
 import (
 	"bytes"
+	"context"
 	"os/exec"
 )
 
@@ -15,6 +16,29 @@ func Run(c *exec.Cmd) error {
 		return err
 	}
 	defer release()
+	return c.Wait()
+}
+
+// StartGroup is Start for a command in a process group of its own. Release also kills what the command has left running there.
+func StartGroup(c *exec.Cmd) (release func(), err error) {
+	disarm, err := start(c, true)
+	if err != nil {
+		return nil, err
+	}
+	return func() {
+		killGroup(c.Process)
+		disarm()
+	}, nil
+}
+
+// RunUntil is Run, and kills the group when ctx ends.
+func RunUntil(ctx context.Context, c *exec.Cmd) error {
+	release, err := start(c, true)
+	if err != nil {
+		return err
+	}
+	defer release()
+	defer context.AfterFunc(ctx, func() { killGroup(c.Process) })()
 	return c.Wait()
 }
 

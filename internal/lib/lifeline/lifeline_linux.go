@@ -33,6 +33,9 @@ func start(c *exec.Cmd, group bool) (release func(), err error) {
 	return release, nil
 }
 
+// killGroup is safe after the leader has been waited for: the kernel gives no process the id of a group that still has members.
+func killGroup(leader *os.Process) { syscall.Kill(-leader.Pid, syscall.SIGKILL) }
+
 // KillOnHangUp has the kernel send SIGKILL when the last writer of a pipe is gone. Pipe is the read end, and owner is a
 // process id, or the negated id of a process group.
 func KillOnHangUp(pipe, owner int) error {

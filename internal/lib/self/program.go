@@ -22,8 +22,8 @@ const (
 // CommandEnv passes Program on to the tests that zoobreak starts, and to its copy for tier B.
 const CommandEnv = "ZOOBREAK_COMMAND"
 
-// TierBLostEnv tells the tests that zoobreak starts that tier B was wanted, and is not available. It holds their warning, as JSON.
-const TierBLostEnv = "ZOOBREAK_TIER_B_LOST"
+// TierEnv is the default of --tier. Its value A also keeps a Go test from building a deterministic copy.
+const TierEnv = "ZOOBREAK_TIER"
 
 // ErrNoGo is returned where the go command is needed and cannot be found.
 var ErrNoGo = errors.New("the go command is not on PATH")

@@ -34,7 +34,7 @@ var (
 	// Python, and of backtrace_symbols in C and C++.
 	otherFrame = regexp.MustCompile(`^\s+(at \S.*( \(.*\)|:\d+)$|File ".*", line \d+)|\) ?\[0x[0-9a-f]+\]$`)
 	// traceHeader matches the line before the first frame in Python, Go and Rust.
-	traceHeader = regexp.MustCompile(`^(Traceback \(most recent call last\):|goroutine \d+ .*\[.*\]:|stack backtrace:)$`)
+	traceHeader = regexp.MustCompile(`^(Traceback \(most recent call last\):|goroutine \d+ .*\[.*\]( \{.*\})?:|stack backtrace:)$`)
 	// traceLink matches the lines that chain one exception to the next.
 	traceLink = regexp.MustCompile(`^(Caused by: |During handling of the above exception|The above exception was)`)
 	// Node.js prints an uncaught error after its place, its line of source and a caret, and ends with its own version.

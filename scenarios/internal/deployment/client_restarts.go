@@ -17,8 +17,7 @@ import (
 func (d *Deployment) superviseClient(c *trap.Config, client int) {
 	r, mustFinish := &clientRestarts{d: d, client: client}, c.Finish
 	c.Lost = func(exit trap.ErrorExit) *recorded.Loss {
-		x := clientExit{ErrorExit: exit, index: held.Of(d.log.Sorted()), client: client, at: d.now(), isRestart: r.exitedAt != 0}
-		loss := x.loss()
+		loss := r.lossBehind(exit)
 		if loss != nil {
 			loss.MustFinish = mustFinish
 		}
@@ -45,6 +44,11 @@ const (
 	clientEnds int32 = iota
 	clientMayRestart
 )
+
+func (r *clientRestarts) lossBehind(exit trap.ErrorExit) *recorded.Loss {
+	x := clientExit{ErrorExit: exit, index: held.Of(r.d.log.Sorted()), client: r.client, at: r.d.now(), isRestart: r.exitedAt != 0}
+	return x.loss()
+}
 
 func (r *clientRestarts) exited() {
 	d := r.d

@@ -31,9 +31,10 @@ type world struct {
 	service    Service
 	deployment *deployment.Deployment
 
-	bubble       *guest.Bubble // nil without in-process guests
-	cleanups     *gotest.Run   // nil outside the worker of a Go test
-	runtimes     []openRuntime // one for each kind of guest in the world
+	bubble       *guest.Bubble  // nil without in-process guests
+	cleanups     *gotest.Run    // nil outside the worker of a Go test
+	memory       outcome.Memory // what its guests have changed so far
+	runtimes     []openRuntime  // one for each kind of guest in the world
 	guests       []*guestClient
 	guestServers []guestServer
 	delays       []*delays.Host

@@ -6,6 +6,7 @@ import (
 
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
@@ -71,7 +72,7 @@ func openBubble(w *world) guestRuntime {
 	services := w.deployment.ServiceNames()
 	guest.Share(w.bubble, &services)
 	w.bubble.Divide(w.plan.Duration / history.Periods)
-	w.bubble.WatchTest(w.testFailed())
+	w.bubble.WatchTest(w.resetting(w.testFailed()))
 	w.cleanups = gotest.Begin(!w.plan.Rules.NoTestCleanups)
 	ops := make(planned.Table[workloads.Op], w.plan.Clients)
 	guest.Share(w.bubble, &ops)
@@ -79,7 +80,13 @@ func openBubble(w *world) guestRuntime {
 }
 
 func (r bubbleRuntime) Add(spec guest.Spec, role resolved.Role) deployment.Guest {
-	g := &inProcessGuest{process: r.bubble.NewProcess(spec), role: role, server: spec.Supervisor != nil, ops: r.ops}
+	g := &inProcessGuest{w: r.w, role: role, server: spec.Supervisor != nil, ops: r.ops}
+	rules := r.w.plan.Rules
+	if spec.OwnFiles = !rules.GuestsUseRealFiles; spec.Index > 0 && role.Kind.Controlled && !rules.ExitsEndTheWorker {
+		exited := r.w.deployment.SuperviseGoClient(spec.Index)
+		spec.Exits = func(x guest.Exit) { exited(x, g.startedAt, g.process.End) }
+	}
+	g.process = r.bubble.NewProcess(spec)
 	g.setSkew(r.w.plan.TraitsOf(spec).Skew)
 	return g
 }
@@ -103,11 +110,14 @@ type inProcessGuest struct {
 	ops     planned.Table[workloads.Op]
 	server  bool
 	started bool
-	stagger time.Duration // the skew that tier A cannot give its clock
+	stagger time.Duration // the skew that the stock runtime cannot give its clock
+
+	w         *world
+	startedAt clock.Instant
 }
 
 func (g *inProcessGuest) Start(ops []workloads.Op) {
-	if g.started {
+	if g.startedAt = g.w.now(); g.started {
 		g.process = g.process.Next()
 	}
 	if client := g.process.Index(); 1 <= client && client <= len(g.ops) {
@@ -131,6 +141,10 @@ func (g *inProcessGuest) Declares() bool     { return g.process.Declares() }
 func (g *inProcessGuest) Stop()              { g.process.Stop() }
 func (g *inProcessGuest) Hold()              { g.process.Hold() }
 func (g *inProcessGuest) Unhold()            { g.process.Unhold() }
-func (g *inProcessGuest) Kill()              { g.process.Kill() }
 func (g *inProcessGuest) Pause()             { g.process.Pause() }
 func (g *inProcessGuest) Resume() int        { return g.process.Resume() }
+
+func (g *inProcessGuest) Kill() {
+	g.process.Kill()
+	g.w.noteMemory(true)
+}

@@ -33,6 +33,8 @@ type Options struct {
 	Shared                                    time.Duration
 	Observing                                 Observing
 
+	Memory Memory // nil: nothing is watched
+	Resets Resets
 	// NewService is called once for each world, before it has machines.
 	NewService func(Access) Service
 	// Archives are those of the scenario's Java programs.
@@ -197,6 +199,7 @@ func (w *world) judge(log *history.Log) *outcome.Outcome {
 	}
 	out.Aimed, out.Orders = w.aimedPairs(log), w.orders() // that completes the names in the ledger
 	out.Faults, out.Start.Leader = w.sim.Ledger().Counts(), w.firstLeader
+	out.Memory = w.changedMemory()
 	w.deployment.Describe(log, out)
 	w.service.Judge(log, out)
 	if report := w.options.Observing.Report; report != nil {

@@ -110,7 +110,7 @@ func (ws *writers) run(bursts []clock.Instant) {
 		ws.hosts++
 		var ops []workloads.Op
 		for _, target := range w.scenario.GuestChecks.Writes {
-			ops = append(ops, creates(target, w.now())...)
+			ops = append(ops, creates(target, w.now(), w.plan.Rules.ParentsHaveData)...)
 			for i, at := range bursts {
 				ops = append(ops, burst(target, ws.key.Of(string(target.Path)).Int(uint64(ws.hosts)).Int(uint64(i)), at, fmt.Sprintf("%d.%d", ws.hosts, i))...)
 			}
@@ -123,10 +123,14 @@ func (ws *writers) run(bursts []clock.Instant) {
 	}
 }
 
-// creates returns the operations that create the node and those above it.
-func creates(t resolved.Write, at clock.Instant) (ops []workloads.Op) {
+// creates returns the operations that create the node and those above it. Libraries take only a node without data for a folder.
+func creates(t resolved.Write, at clock.Instant, parentsHaveData bool) (ops []workloads.Op) {
 	for p := t.Path; p != "/" && p != ""; p = p.Parent() {
-		ops = slices.Insert(ops, 0, workloads.Op{At: clock.Span(at), Do: "create", Path: p, Value: "0"})
+		op := workloads.Op{At: clock.Span(at), Do: "create", Path: p}
+		if parentsHaveData || p == t.Path && !t.Children {
+			op.Value = "0"
+		}
+		ops = slices.Insert(ops, 0, op)
 	}
 	return ops
 }

@@ -12,6 +12,6 @@ import (
 func (t *Toolchain) Copy(main string, building func()) (file string, err error) {
 	return self.Rebuild{
 		Main: main, BuiltBy: self.StockGo, Go: t.Command, Key: fingerprint(t.Release),
-		Cache: filepath.Join(t.cache, "bin"), Keep: 7 * 24 * time.Hour, Building: building, Progress: t.Progress,
+		Cache: filepath.Join(t.machine.Cache, "bin"), Keep: 7 * 24 * time.Hour, Building: building, Progress: t.Progress,
 	}.Copy()
 }

@@ -1,15 +1,15 @@
-// Package overlay builds programs with the deterministic runtime of tier B. It patches copies of
+// Package overlay builds programs with the deterministic runtime. It patches copies of
 // files from the user's GOROOT, caches them, and has the go command read them in place of the
 // originals (-overlay). Package sim/exact is the API of the patched runtime.
 //
 // Owns: the changes to the standard library, refusing a release that they do not fit, the cache of
-// changed files, and the environment and flags with which the go command uses them.
+// changed files, the environment and flags with which the go command uses them, and the copies of test binaries.
 //
 // Does not own: what a program asks of the patched runtime (sim/exact).
 //
-// May import: sim/exact, internal/lib/self. It is outside the pure zone: it reads files and runs the go command.
+// May import: sim/exact, and self, cmdline, filelock and lifeline of internal/lib. It is outside the pure zone: it reads files and runs the go command.
 //
-// Start reading at: Prepare.
+// Start reading at: Prepare, then Machine.CopyOfTest.
 //
 // The directory added has the new files, at their paths below GOROOT/src and with the suffix .txt.
 // The directory patches has the changes to existing files, one file for each topic. A patch is a

@@ -17,7 +17,7 @@ type UnfitError struct {
 
 // Error implements error.
 func (e *UnfitError) Error() string {
-	return fmt.Sprintf("%s is not supported: zoobreak test works with %s; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=%s (%s: %v)",
+	return fmt.Sprintf("%s is not supported: the deterministic runtime works with %s; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=%s (%s: %v)",
 		e.Release, supported(), recommended(), e.File, e.Why)
 }
 
@@ -55,7 +55,7 @@ func write(dir, library string, files map[string][]byte) error {
 		}
 		replace[filepath.Join(library, name)] = filepath.Join(dir, flat)
 	}
-	list, err := json.MarshalIndent(map[string]any{"Replace": replace}, "", "\t")
+	list, err := json.MarshalIndent(replacements{replace}, "", "\t")
 	if err != nil {
 		return err
 	}
@@ -67,6 +67,17 @@ func write(dir, library string, files map[string][]byte) error {
 		return nil // by this process, or by another one
 	}
 	return err
+}
+
+// replacements is the content of a file that -overlay names.
+type replacements struct{ Replace map[string]string }
+
+func readList(file string) (list replacements, err error) {
+	text, err := os.ReadFile(file)
+	if err == nil {
+		err = json.Unmarshal(text, &list)
+	}
+	return list, err
 }
 
 // listName is the file that -overlay names.

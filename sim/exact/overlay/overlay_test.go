@@ -14,7 +14,7 @@ import (
 // originals is where the release that runs this test has its standard library.
 func originals(t *testing.T) string {
 	t.Helper()
-	s, err := ask("")
+	s, err := Machine{Env: os.Environ()}.ask("")
 	require.NoError(t, err)
 	return filepath.Join(s.GOROOT, "src")
 }
@@ -23,7 +23,7 @@ func TestAnUntestedReleaseMustCompile(t *testing.T) {
 	broken := Toolchain{Release: "go1.27.0", Go: "go", Env: []string{"GOFLAGS=-overlay=" + filepath.Join(t.TempDir(), "missing.json")}}
 	require.NoError(t, broken.verify(), "a tested release is not compiled")
 	broken.Release = "go1.99.0"
-	require.ErrorContains(t, broken.verify(), "go1.99.0 is not supported: zoobreak test works with Go 1.27")
+	require.ErrorContains(t, broken.verify(), "go1.99.0 is not supported: the deterministic runtime works with Go 1.27")
 }
 
 func TestACandidateVouchesOnlyForItself(t *testing.T) {
@@ -57,17 +57,38 @@ func TestAnUnknownRuntimeIsRefused(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, file), source, 0o666))
 	}
 	_, err = patch("go1.99", dir)
-	require.Regexp(t, `^go1.99 is not supported: zoobreak test works with Go 1.27.*; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=go1\.\d+\.\d+ \(runtime/sema.go: the hunk at scheduler.diff:\d+ matches more than once\)$`, err.Error())
+	require.Regexp(t, `^go1.99 is not supported: the deterministic runtime works with Go 1.27.*; select one with GOTOOLCHAIN, as in GOTOOLCHAIN=go1\.\d+\.\d+ \(runtime/sema.go: the hunk at scheduler.diff:\d+ matches more than once\)$`, err.Error())
 	require.NoError(t, os.Remove(filepath.Join(dir, "runtime/time.go")))
 	_, err = patch("go1.99", dir)
 	require.ErrorContains(t, err, "(runtime/time.go: open ")
 }
 
+func TestAMovedCacheGetsANewList(t *testing.T) {
+	first, moved := filepath.Join(t.TempDir(), "first"), filepath.Join(t.TempDir(), "moved")
+	_, err := Machine{Env: os.Environ(), Cache: first}.Prepare("")
+	require.NoError(t, err)
+	require.NoError(t, os.Rename(first, moved))
+
+	toolchain, err := Machine{Env: os.Environ(), Cache: moved}.Prepare("")
+	require.NoError(t, err)
+	list, err := readList(toolchain.list)
+	require.NoError(t, err)
+	require.NotEmpty(t, list.Replace)
+	for _, file := range list.Replace {
+		require.FileExists(t, file)
+	}
+}
+
 // What GOFLAGS says already stays in force.
 func TestFlagsAreMerged(t *testing.T) {
-	require.Equal(t, "-tags=zoobreak_exact -overlay=/o", merge("", "zoobreak_exact", "/o"))
-	require.Equal(t, `-ldflags=-w "-a=it's b" '-tags=a b,zoobreak_exact' '-overlay=/my files/o'`, merge(`-ldflags=-w  "-a=it's b" '-tags=a b'`, "zoobreak_exact", "/my files/o"))
-	require.Equal(t, "-trimpath -race -tags=a,b,zoobreak_exact -overlay=/o", merge("-trimpath --tags=a,b -overlay=/x -race", "zoobreak_exact", "/o"))
+	for flags, want := range map[string]string{
+		"":                                       "-ldflags=-s=false -tags=zoobreak_exact -overlay=/o",
+		`-ldflags=-w  "-a=it's b" '-tags=a b'`:   `"-a=it's b" '-ldflags=-w -s=false' '-tags=a b,zoobreak_exact' -overlay=/o`,
+		"-trimpath --tags=a,b -overlay=/x -race": "-trimpath -race -ldflags=-s=false -tags=a,b,zoobreak_exact -overlay=/o",
+	} {
+		require.Equal(t, want, merge(flags, "zoobreak_exact", "/o"))
+	}
+	require.Contains(t, merge("", "zoobreak_exact", "/my files/o"), " '-overlay=/my files/o'")
 }
 
 // What all of this is for: a program that leaves everything to chance runs alike, many times (see

@@ -17,8 +17,26 @@ var watched struct {
 	began   time.Time // of the current run, on the virtual clock
 }
 
-// Watch makes every later run of this process take the cleanups of a test, which must never return.
-func Watch(t *testing.T, lineage []*Test) { watched.t, watched.lineage = t, lineage }
+// Watch makes every later run of this process take the cleanups of a test, which must not return before Resume.
+func Watch(t *testing.T, lineage []*Test) {
+	watched.t, watched.lineage = t, lineage
+	for _, test := range lineage {
+		if test.ownCtx, test.ownCleanups = *test.ctx, test.takeCleanups(); test.ownCtx != nil {
+			test.ownCtx.Done() // it makes its channel on first use, which must not be in the bubble of one run
+		}
+	}
+}
+
+// Resume lets the watched test go on as if its runs had neither failed nor logged. When its outermost test has run its cleanups,
+// ended is called with what they all have logged since.
+func Resume(ended func(failed bool, log string)) {
+	watched.run.Store(nil)
+	for _, t := range watched.lineage {
+		*t.ctx, *t.cleanups, *t.failed, *t.output, t.read = t.ownCtx, t.ownCleanups, false, nil, 0
+	}
+	outermost := watched.lineage[max(0, len(watched.lineage)-2)] // the last is the root of all tests
+	*outermost.cleanups = slices.Insert(*outermost.cleanups, 0, func() { ended(outermost.Failed(), outermost.Unread()) })
+}
 
 // Run has the cleanups of one run. Its methods are for the simulator's driver. A nil Run has no cleanups.
 type Run struct {
@@ -52,7 +70,7 @@ func Begin(withCleanups bool) *Run {
 	r := &Run{cancel: cancel, pending: make([][]*Cleanup, len(watched.lineage))}
 	for _, t := range watched.lineage {
 		*t.ctx = ctx
-		t.takeCleanups() // they belong to the code before the hunt, or to an earlier run
+		t.takeCleanups() // they belong to an earlier run
 	}
 	if !withCleanups {
 		r = nil

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"unsafe"
 )
 
 // Test points at the private fields of one testing.T.
@@ -16,6 +17,14 @@ type Test struct {
 	creator    *[]uintptr
 	ctx        *context.Context
 	raceLogged *atomic.Bool
+	self       unsafe.Pointer
+
+	artifactsOnce *sync.Once
+	artifacts     *string
+
+	// The context and the cleanups of the code before the hunt, which Watch puts aside.
+	ownCtx      context.Context
+	ownCleanups []func()
 
 	mu       *sync.RWMutex // guards the rest
 	failed   *bool
@@ -30,15 +39,18 @@ type Test struct {
 func Lineage(t *testing.T) (tests []*Test, err error) {
 	for p := reflect.ValueOf(t); p.Kind() == reflect.Pointer && !p.IsNil(); p = p.Elem().FieldByName("parent") {
 		tests = append(tests, &Test{
-			name:       field[string](p, "name", &err),
-			creator:    field[[]uintptr](p, "creator", &err),
-			ctx:        field[context.Context](p, "ctx", &err),
-			raceLogged: field[atomic.Bool](p, "raceErrorLogged", &err),
-			mu:         field[sync.RWMutex](p, "mu", &err),
-			failed:     field[bool](p, "failed", &err),
-			skipped:    field[bool](p, "skipped", &err),
-			output:     field[[]byte](p, "output", &err),
-			cleanups:   field[[]func()](p, "cleanups", &err),
+			name:          field[string](p, "name", &err),
+			creator:       field[[]uintptr](p, "creator", &err),
+			ctx:           field[context.Context](p, "ctx", &err),
+			raceLogged:    field[atomic.Bool](p, "raceErrorLogged", &err),
+			self:          p.UnsafePointer(),
+			artifactsOnce: field[sync.Once](p, "artifactDirOnce", &err),
+			artifacts:     field[string](p, "artifactDir", &err),
+			mu:            field[sync.RWMutex](p, "mu", &err),
+			failed:        field[bool](p, "failed", &err),
+			skipped:       field[bool](p, "skipped", &err),
+			output:        field[[]byte](p, "output", &err),
+			cleanups:      field[[]func()](p, "cleanups", &err),
 		})
 	}
 	return tests, err
@@ -56,6 +68,17 @@ func field[T any](test reflect.Value, name string, err *error) *T {
 
 // Creator returns the stack of the call of t.Run that started the test.
 func (t *Test) Creator() []uintptr { return *t.creator }
+
+// Memory returns the addresses of the test and of its context, which every run changes.
+func (t *Test) Memory() (test, ctx unsafe.Pointer) {
+	if v := reflect.ValueOf(*t.ctx); v.Kind() == reflect.Pointer {
+		ctx = v.UnsafePointer()
+	}
+	return t.self, ctx
+}
+
+// SetArtifactDir sets what t.ArtifactDir returns, unless the test has called that already.
+func (t *Test) SetArtifactDir(dir string) { t.artifactsOnce.Do(func() { *t.artifacts = dir }) }
 
 // Failed reports whether the test has failed. Programs only ever set the flag, so a read that misses a write sees it next time.
 // It takes no lock: a paused program may hold the mutex, and locking would order the programs' accesses and hide their races.

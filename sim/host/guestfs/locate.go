@@ -23,21 +23,25 @@ type location struct {
 	mount *fs.Mount
 	dir   *fs.File
 	path  string
-	at    int // fs.AtEmptyPath if it is dir itself
+	at    int  // fs.AtEmptyPath if it is dir itself
+	kept  bool // it is a real path that guests may change
 }
 
 // locate decides where a path leads. Creates says that the call gives the path to a file if it has none.
 func (s *Session) locate(fd int, p string, creates bool) (location, syscall.Errno) {
+	if number, ok := strings.CutPrefix(p, "/proc/self/fd/"); ok {
+		if fd, _ := strconv.Atoi(number); s.descriptor(fd) != nil {
+			return location{mount: s.descriptor(fd).Mount(), dir: s.descriptor(fd), at: fs.AtEmptyPath}, 0
+		}
+	}
+	if s.run != nil {
+		return s.locateOverMachine(fd, p)
+	}
 	if !path.IsAbs(p) {
 		return s.locateRelative(fd, p, creates)
 	}
 	if _, ok := belowRoot(p); ok {
 		return location{mount: s.disk, path: p}, 0
-	}
-	if number, ok := strings.CutPrefix(p, "/proc/self/fd/"); ok {
-		if fd, _ := strconv.Atoi(number); s.descriptor(fd) != nil {
-			return location{s.descriptor(fd).Mount(), s.descriptor(fd), "", fs.AtEmptyPath}, 0
-		}
 	}
 	// os.Getwd returns $PWD while that is the same file as ".", which must end with a change of directory.
 	if rest, ok := fs.Below(s.realWorkDir, p); ok && len(s.realWorkDir) > 1 && (rest != "" || s.workDir == nil) {

@@ -95,6 +95,9 @@ func (s *Session) mmap(address, size, prot, flags, fd, offset int) (int, syscall
 	if f == nil {
 		return 0, syscall.EBADF
 	}
+	if errno := f.CopyUp(); errno != 0 {
+		return 0, errno
+	}
 	file, errno := s.memory.Map(f, prot, flags)
 	if errno != 0 {
 		return 0, errno

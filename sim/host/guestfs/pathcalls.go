@@ -6,6 +6,7 @@ import (
 	"slices"
 	"syscall"
 
+	"github.com/zoobreak/zoobreak/sim/exact/layer"
 	"github.com/zoobreak/zoobreak/sim/host/abi"
 	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
 )
@@ -16,55 +17,11 @@ const (
 	sysFchmodat2  = 452
 )
 
-// pathSpec says where a system call has its paths.
-type pathSpec struct {
-	path, second int  // argument numbers; second is 0 if there is only one path
-	at           bool // the argument before each path is the directory at which it starts
-	changes      bool
-	creates      bool // it gives its last path to a file
-	unlinks      bool // it takes its first path from a file
-}
-
-var pathCalls = map[uintptr]pathSpec{
-	syscall.SYS_OPENAT:     {path: 1, at: true}, // its flags say whether it changes anything
-	sysOpenat2:             {path: 1, at: true},
-	sysFstatat:             {path: 1, at: true},
-	sysStatx:               {path: 1, at: true},
-	syscall.SYS_FACCESSAT:  {path: 1, at: true},
-	sysFaccessat2:          {path: 1, at: true},
-	syscall.SYS_READLINKAT: {path: 1, at: true},
-	syscall.SYS_STATFS:     {},
-	syscall.SYS_GETXATTR:   {},
-	syscall.SYS_LGETXATTR:  {},
-	syscall.SYS_CHDIR:      {},
-	syscall.SYS_LISTXATTR:  {},
-	syscall.SYS_LLISTXATTR: {},
-
-	syscall.SYS_INOTIFY_ADD_WATCH: {path: 1},
-
-	syscall.SYS_MKDIRAT:      {path: 1, at: true, changes: true, creates: true},
-	syscall.SYS_MKNODAT:      {path: 1, at: true, changes: true, creates: true},
-	syscall.SYS_UNLINKAT:     {path: 1, at: true, changes: true, unlinks: true},
-	syscall.SYS_FCHMODAT:     {path: 1, at: true, changes: true},
-	sysFchmodat2:             {path: 1, at: true, changes: true},
-	syscall.SYS_FCHOWNAT:     {path: 1, at: true, changes: true},
-	syscall.SYS_UTIMENSAT:    {path: 1, at: true, changes: true},
-	syscall.SYS_SYMLINKAT:    {path: 2, at: true, changes: true, creates: true},
-	syscall.SYS_LINKAT:       {path: 1, second: 3, at: true, changes: true, creates: true},
-	syscall.SYS_RENAMEAT:     {path: 1, second: 3, at: true, changes: true, creates: true, unlinks: true},
-	sysRenameat2:             {path: 1, second: 3, at: true, changes: true, creates: true, unlinks: true},
-	syscall.SYS_TRUNCATE:     {changes: true},
-	syscall.SYS_SETXATTR:     {changes: true},
-	syscall.SYS_LSETXATTR:    {changes: true},
-	syscall.SYS_REMOVEXATTR:  {changes: true},
-	syscall.SYS_LREMOVEXATTR: {changes: true},
-}
-
 // writableDevices are the files outside the disk that a guest may open for writing.
 var writableDevices = []string{"/dev/null", "/dev/stdout", "/dev/stderr"}
 
-func (s *Session) locateArgument(c Call, spec pathSpec, i int, creates bool) (location, syscall.Errno) {
-	if !spec.at {
+func (s *Session) locateArgument(c Call, spec layer.PathCall, i int, creates bool) (location, syscall.Errno) {
+	if !spec.At {
 		return s.locate(atCwd, stringAt(c, i), creates)
 	}
 	l, errno := s.locate(c.Int(i-1), stringAt(c, i), creates)
@@ -74,40 +31,40 @@ func (s *Session) locateArgument(c Call, spec pathSpec, i int, creates bool) (lo
 	return l, errno
 }
 
-func (s *Session) pathCall(c Call, spec pathSpec) (r int, errno syscall.Errno, handled bool) {
-	writes := spec.changes
+func (s *Session) pathCall(c Call, spec layer.PathCall) (r int, errno syscall.Errno, handled bool) {
+	writes := spec.Changes
 	switch c.Trap() {
 	case sysOpenat2: // callers fall back to openat
 		return 0, syscall.ENOSYS, true
 	case syscall.SYS_CHDIR:
-		if writes = true; stringAt(c, 0) == s.realWorkDir {
+		if writes = true; stringAt(c, 0) == s.realWorkDir && s.run == nil {
 			s.setWorkDir(nil)
 			return 0, 0, true
 		}
 	case syscall.SYS_OPENAT:
-		spec.creates, spec.changes = c.Int(2)&syscall.O_CREAT != 0, c.Int(2)&(syscall.O_CREAT|syscall.O_TRUNC) != 0
-		writes = (spec.changes || c.Int(2)&syscall.O_ACCMODE != syscall.O_RDONLY) && !slices.Contains(writableDevices, stringAt(c, 1))
+		spec.Creates, spec.Changes = c.Int(2)&syscall.O_CREAT != 0, c.Int(2)&(syscall.O_CREAT|syscall.O_TRUNC) != 0
+		writes = (spec.Changes || c.Int(2)&syscall.O_ACCMODE != syscall.O_RDONLY) && !slices.Contains(writableDevices, stringAt(c, 1))
 	}
-	l, errno := s.locateArgument(c, spec, spec.path, spec.creates && spec.second == 0)
+	l, errno := s.locateArgument(c, spec, spec.Path, spec.Creates && spec.Second == 0)
 	second := l
-	if errno == 0 && spec.second != 0 {
-		second, errno = s.locateArgument(c, spec, spec.second, true)
+	if errno == 0 && spec.Second != 0 {
+		second, errno = s.locateArgument(c, spec, spec.Second, true)
 	}
 	switch {
 	case errno != 0:
 		return 0, errno, true
 	case l.mount != second.mount:
-		return 0, syscall.EXDEV, true
-	case l.mount == nil && writes:
+		return 0, s.moveAcross(l, second, spec), true
+	case l.mount == nil && writes && !l.kept:
 		s.env.Refused()
 		return 0, syscall.EROFS, true
 	case l.mount == nil:
 		return 0, 0, false
-	case spec.changes:
+	case spec.Changes:
 		s.crashPoint(l.mount)
 	}
 	r, errno = s.nameCall(c, l, second)
-	if errno == 0 && spec.unlinks && l.mount == s.disk {
+	if errno == 0 && spec.Unlinks && s.hasFaults(l.mount) {
 		s.unlocked(s.env.AfterRename)
 	}
 	return r, errno, true

@@ -29,14 +29,16 @@ const (
 	lockPoll          = time.Millisecond
 )
 
-// Session is one process's use of its host's disk and /tmp.
+// Session is one process's use of its host's disk and /tmp. For a host without a disk, see Files.
 type Session struct {
 	env  Env
 	base int // the first descriptor
 	// The working directory and the directory for temporary files of the real process.
 	realWorkDir, realTempDir string
 
-	mu         sync.Mutex
+	run *Files // nil for a host with a disk; otherwise disk has the host's own files, and temp those of the set-up
+
+	mu         *sync.Mutex
 	disk, temp *fs.Mount
 	open       []*fs.File // by descriptor minus base; nil is free
 	workDir    *fs.File   // nil until the process changes its directory
@@ -46,14 +48,22 @@ type Session struct {
 
 // Mount begins the session of a process, whose number is below 8192. The session before it must be detached.
 func Mount(d *fs.Disk, env Env, process int) *Session {
-	s := &Session{env: env, base: firstDescriptor + process*maxDescriptors, realTempDir: os.TempDir()}
-	s.realWorkDir, _ = syscall.Getwd() // without one, only relative paths lead to the disk
+	s := newSession(env, process, new(sync.Mutex))
 	shared := fs.Env{Root: RootOf(process), Key: env.Noise(), Now: env.Now, Elapsed: env.Elapsed, Caller: env.Caller, Alias: diskAlias}
 	s.disk = d.Mount(shared)
 	shared.Root, shared.Alias = tempRoot, s.belowTemp
 	s.temp = d.Temp().Mount(shared)
 	return s
 }
+
+func newSession(env Env, process int, mu *sync.Mutex) *Session {
+	s := &Session{env: env, base: firstDescriptor + process*maxDescriptors, realTempDir: os.TempDir(), mu: mu}
+	s.realWorkDir, _ = syscall.Getwd() // without one, only relative paths lead to the disk
+	return s
+}
+
+// hasFaults reports whether a file system is a simulated disk, which faults reach.
+func (s *Session) hasFaults(m *fs.Mount) bool { return m == s.disk && s.run == nil }
 
 // Failed reports whether a fault has made a system call of this session fail, or has damaged its disk.
 func (s *Session) Failed() bool {
@@ -90,7 +100,7 @@ func (s *Session) unlocked(f func()) {
 
 // crashPoint announces a call that is about to change or sync a file system.
 func (s *Session) crashPoint(m *fs.Mount) {
-	if m == s.disk {
+	if s.hasFaults(m) {
 		s.unlocked(s.env.BeforeChange)
 	}
 }

@@ -31,3 +31,9 @@ func (*Session) Close() {}
 
 // MakeSocket fails, because no guest has a disk here.
 func MakeSocket(string) error { return syscall.ENOSYS }
+
+// Files is never used on this platform.
+type Files struct{}
+
+// Mount must not be called unless Supported is true.
+func (*Files) Mount(int, Env, int) *Session { panic("guestfs: unsupported platform") }

@@ -7,6 +7,7 @@ import (
 	"syscall"
 	"unsafe"
 
+	"github.com/zoobreak/zoobreak/sim/exact/layer"
 	"github.com/zoobreak/zoobreak/sim/host/abi"
 	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
 )
@@ -26,7 +27,7 @@ func (s *Session) Syscall(c Call) (r int, errno syscall.Errno, handled bool) {
 	if slices.Contains(olderChanges, trap) {
 		return 0, syscall.ENOSYS, true
 	}
-	spec, hasPath := pathCalls[trap]
+	spec, hasPath := layer.PathCalls[trap]
 	if !hasPath && !s.owns(c.Int(0)) && trap != syscall.SYS_SYNC && trap != syscall.SYS_MSYNC && trap != syscall.SYS_GETCWD {
 		return 0, 0, false
 	}
@@ -91,7 +92,7 @@ func (s *Session) descriptorCall(c Call) (r int, errno syscall.Errno) {
 		s.open[c.Int(0)-s.base] = nil
 		f.Close(self)
 	case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
-		if f.Mount() == s.temp {
+		if f.Mount() == s.temp && s.run == nil {
 			s.env.SyncedTemp()
 		}
 		if c.Trap() == syscall.SYS_FDATASYNC {

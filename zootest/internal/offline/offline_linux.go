@@ -3,7 +3,9 @@
 package offline
 
 import (
+	"os"
 	"runtime"
+	"strconv"
 	"syscall"
 	"unsafe"
 
@@ -25,10 +27,27 @@ const (
 
 // Enter refuses, for good and in all threads, to connect to an IP address or to open an IP socket other than a stream.
 // Connections that are open go on working. A kernel without seccomp refuses nothing: it must still run the tests that use p.Dial.
-func Enter() {
+func Enter() { install(compile()) }
+
+// Seal ends the sockets of this process, and refuses for good to connect, to send, to start a program and to signal one by its id.
+func Seal() {
+	open, _ := os.ReadDir("/proc/self/fd")
+	for _, entry := range open {
+		fd, _ := strconv.Atoi(entry.Name())
+		if flags, _, _ := syscall.Syscall(syscall.SYS_FCNTL, uintptr(fd), syscall.F_GETFD, 0); flags == syscall.FD_CLOEXEC { // an inherited one is others' too
+			syscall.Shutdown(fd, syscall.SHUT_RDWR)
+		}
+	}
+	var calls program
+	for _, call := range []uint32{syscall.SYS_CONNECT, syscall.SYS_SENDTO, syscall.SYS_SENDMSG, syscall.SYS_EXECVE, syscall.SYS_KILL} {
+		calls = append(calls, when(numberField, call, returns(refuse))...)
+	}
+	install(append(when(archField, abi.SeccompArch, calls), returns(allow)...))
+}
+
+func install(filter program) {
 	runtime.LockOSThread() // both calls must come from one thread
 	defer runtime.UnlockOSThread()
-	filter := compile()
 	program := syscall.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
 	syscall.RawSyscall6(syscall.SYS_PRCTL, setNoNewPrivileges, 1, 0, 0, 0, 0)
 	syscall.Syscall(abi.SysSeccomp, setFilter, allThreads|keepsSpeculation, uintptr(unsafe.Pointer(&program)))

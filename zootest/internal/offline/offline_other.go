@@ -4,3 +4,6 @@ package offline
 
 // Enter does nothing, because this platform has no such filter.
 func Enter() {}
+
+// Seal does nothing either.
+func Seal() {}

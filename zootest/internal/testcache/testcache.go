@@ -10,11 +10,11 @@ import (
 	"time"
 )
 
-// LogFlag names the file in which a test binary logs its inputs. The go command passes it only if it may cache the result.
-const LogFlag = "test.testlogfile"
+// logFlag names the file in which a test binary logs its inputs. The go command passes it only if it may cache the result.
+const logFlag = "test.testlogfile"
 
 func ownLog() string {
-	if f := flag.Lookup(LogFlag); f != nil {
+	if f := flag.Lookup(logFlag); f != nil {
 		return f.Value.String()
 	}
 	return ""
@@ -23,12 +23,11 @@ func ownLog() string {
 // Enabled reports whether go test may cache the result of this process.
 func Enabled() bool { return ownLog() != "" }
 
-// endMark is the name of a variable. A log without it is incomplete.
+// endMark is the name of a variable. A worker's log without it is incomplete.
 const endMark = "ZOOBREAK_END_OF_LOG"
 
-// Flush writes out the log of this process. Package testing does so only after the last test, which a worker never reaches,
-// so this overflows its buffer of 4 KiB.
-func Flush() {
+// flush writes out the log of this process. Package testing does so only after the last test, so this overflows its buffer of 4 KiB.
+func flush() {
 	for range (16 << 10) / len(endMark) {
 		os.Getenv(endMark)
 	}
@@ -39,7 +38,7 @@ func Disable() error {
 	if !Enabled() {
 		return nil
 	}
-	Flush() // the header must not be written after this
+	flush() // the header must not be written after this
 	log, err := os.OpenFile(ownLog(), os.O_WRONLY, 0)
 	if err != nil {
 		return err
@@ -85,7 +84,7 @@ func (r relay) repeatLog(file, dir string) (complete bool) {
 			return true
 		case op == "chdir":
 			dir = name
-		case op == "#" || r.seen[a]:
+		case r.seen[a]:
 		case !r.repeat(a):
 			return false
 		}

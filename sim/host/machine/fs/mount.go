@@ -84,6 +84,7 @@ func (m *Mount) Detach() {
 	d, open, copies := m.disk, m.open, copier{}
 	d.absorbAll()
 	private := &Disk{config: d.config, rules: d.rules, inodes: d.inodes, root: copies.of(d.root), top: copies.of(d.top), mount: m}
+	private.lower, private.origin = d.lower, d.origin
 	for _, f := range open {
 		f.node, f.slot.dir = copies.of(f.node), copies.of(f.slot.dir)
 	}
@@ -91,6 +92,7 @@ func (m *Mount) Detach() {
 	for _, n := range m.mapped {
 		mapped = append(mapped, copies.of(n))
 	}
+	m.open = nil // their sources in the Lower stay open
 	m.Unmount()
 	m.disk, m.open, m.mapped = private, open, mapped
 }
@@ -115,7 +117,7 @@ func (copies copier) of(n *node) *node {
 			c.pages[i] = &clone
 		}
 	case directory:
-		c.entries, c.persisted = map[string]*node{}, map[string]*node{}
+		c.entries, c.persisted, c.looked = map[string]*node{}, map[string]*node{}, maps.Clone(n.looked)
 		for _, name := range n.names() {
 			c.entries[name] = copies.of(n.entries[name])
 		}

@@ -48,6 +48,7 @@ func (r *Recorder) keepLine(o Output, at clock.Instant) {
 	op.Call, op.Return = log.Next(), log.Next()
 	r.output.keep(log, op, r.cfg.Lines)
 	if o.Source != history.FromSimulator {
+		r.output.last = o.Line
 		r.watchForStorm(o.Line, at)
 	}
 }
@@ -56,7 +57,11 @@ func (r *Recorder) keepLine(o Output, at clock.Instant) {
 type output struct {
 	slots []history.Handle
 	count int // of all lines, kept or not
+	last  string
 }
+
+// LastLine returns what the process has logged or printed last.
+func (r *Recorder) LastLine() string { return r.output.last }
 
 func (o *output) keep(log *history.Log, op history.Op, limit int) {
 	if o.count < limit {

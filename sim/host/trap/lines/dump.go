@@ -38,10 +38,10 @@ const maxDepth = 100
 
 var (
 	// Python does not name its threads, but prints the main one last.
-	mainHeader     = regexp.MustCompile(`^(?:(?:Current t|T)hread 0x\w+ .*\(most recent call first\):|goroutine 1 .*\]:$)`)
+	mainHeader     = regexp.MustCompile(`^(?:(?:Current t|T)hread 0x\w+ .*\(most recent call first\):|goroutine 1 .*\]( \{.*\})?:$)`)
 	javaHeader     = regexp.MustCompile(`^"(.*)" #(\d+) `)
 	deadlockHeader = regexp.MustCompile(`^"(.*)":$`)
-	goHeader       = regexp.MustCompile(`^goroutine \d+ .*\]:$`)
+	goHeader       = regexp.MustCompile(`^goroutine \d+ .*\]( \{.*\})?:$`)
 	goFunction     = regexp.MustCompile(`^(\S+)\(.*\)$`)
 	goFile         = regexp.MustCompile(`^\t(.*):(\d+)`)
 )

@@ -11,6 +11,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/internal/testkit/realproc"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/sim/fault"
@@ -42,18 +43,42 @@ func init() {
 	victims = append(victims,
 		testing.InternalTest{Name: "HasADisk", F: withDisk()},
 		testing.InternalTest{Name: "HasADiskAndExpects", F: withDisk(Expect("test-failed"))},
-		testing.InternalTest{Name: "HasADiskAndAccepts", F: withDisk(Accept("toolchain-limit: Disk", "another job has zoobreak test"))},
+		testing.InternalTest{Name: "HasADiskAndAccepts", F: withDisk(Accept("toolchain-limit: Disk", "another job has Go"))},
 		testing.InternalTest{Name: "Oversleeps", F: failsAfterAPause},
 	)
 }
 
-func TestAClusterWithADiskHasNoVerdictInTierA(t *testing.T) {
+// withoutCopy takes the go command and the cache from the victims of a test.
+func withoutCopy(t *testing.T) {
 	if guest.Exact {
-		t.Skip("tier B runs that cluster")
+		t.Skip("this binary needs no copy")
 	}
-	t.Parallel()
-	requireNoVerdict(t, "^HasADisk$", "a role has a Disk")
-	requireNoVerdict(t, "^HasADiskAndExpects$", "a role has a Disk")
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("PATH", "")
+	t.Setenv(self.TierEnv, "")
+}
+
+func TestWithoutACopyClientsAreProcessesWhereTheyCan(t *testing.T) {
+	withoutCopy(t)
+	require.Regexp(t, `(?s)there is no deterministic copy.*a second incarnation`, withStrongSeeds(t, t.TempDir(), "RestartsFail", false))
+
+	output := withStrongSeeds(t, t.TempDir(), "HasAStandIn", false)
+	require.Regexp(t, `no verdict: the test runs without kills, pauses, because there is no deterministic copy`, output)
+	withStrongSeeds(t, t.TempDir(), "HasAStandIn", true, "-zoobreak.without=kills,pauses")
+	withStrongSeeds(t, t.TempDir(), "HasAStandIn", true, "-zoobreak.accept=toolchain-limit")
+}
+
+func TestAClusterHasNoVerdictWithoutTheFaultsThatItAsksFor(t *testing.T) {
+	passed, output := victim(t, t.TempDir(), "^AsksForKillsInACluster$", "-zoobreak.seeds=1..2")
+	require.True(t, passed, output)
+	withoutCopy(t)
+	requireNoVerdict(t, "^AsksForKillsInACluster$", "the test runs without kills")
+}
+
+func TestAClusterWithADiskHasNoVerdictWithoutACopy(t *testing.T) {
+	withoutCopy(t)
+	requireNoVerdict(t, "^HasADisk$", "no role can have a Disk")
+	requireNoVerdict(t, "^HasADiskAndExpects$", "no role can have a Disk")
 	for _, args := range [][]string{{"^HasADiskAndAccepts$"}, {"^HasADisk$", "-zoobreak.accept=toolchain-limit"}} {
 		passed, output := victim(t, t.TempDir(), args[0], args[1:]...)
 		require.True(t, passed, output)
@@ -61,11 +86,9 @@ func TestAClusterWithADiskHasNoVerdictInTierA(t *testing.T) {
 	}
 }
 
-func TestAPlanOfTierBIsNotDropped(t *testing.T) {
+func TestAPlanWithAPauseIsNotDroppedWithoutACopy(t *testing.T) {
 	slowtest.ShortSeeds(t)
-	if guest.Exact {
-		t.Skip("tier B runs that plan as it was found")
-	}
+	withoutCopy(t)
 	realproc.Need(t)
 	dir := t.TempDir()
 	p := scenario("Oversleeps", World{Clients: 1}.orDefault(), idles).Draw(1)
@@ -79,5 +102,5 @@ func TestAPlanOfTierBIsNotDropped(t *testing.T) {
 
 	passed, output = victim(t, dir, "^Oversleeps$", "-zoobreak.seeds=1..1", "-zoobreak.processes=false")
 	require.False(t, passed, output)
-	require.Regexp(t, `no verdict: the saved plan \S*Oversleeps-1.json was not run`, output)
+	require.Regexp(t, `no verdict: the saved plan \S*Oversleeps-1.json .* was not run`, output)
 }

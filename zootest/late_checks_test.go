@@ -55,7 +55,7 @@ func TestAnAssertionAfterHuntHasSeenNothing(t *testing.T) {
 	for _, name := range []string{"AssertsLate", "AssertsLateWithTestify"} {
 		passed, output := victim(t, t.TempDir(), "^"+name+"$", "-zoobreak.no-faults")
 		require.False(t, passed, output)
-		require.Contains(t, output, "no verdict: the test checks violations after Hunt")
+		require.Regexp(t, `no verdict: the code after Hunt fails on what the runs have changed.*late_checks_test.go:\d+`, output)
 	}
 	passed, output := victim(t, t.TempDir(), "^AssertsSomethingElseLate$", "-zoobreak.no-faults")
 	require.True(t, passed, output)
