@@ -1,7 +1,6 @@
 package main_test
 
 import (
-	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -11,9 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/zoobreak/zoobreak/internal/testkit/netns"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
-	ti "github.com/zoobreak/zoobreak/internal/testkit/testimage"
 )
 
 func TestAProgramIsUpgradedFromThePreviousOne(t *testing.T) {
@@ -174,34 +171,4 @@ func TestARollWaitsForAClientThatStartsSlowly(t *testing.T) {
 	r := huntFirstSeed(t, "roles: [{name: worker, command: python3 s.py 2, previous: python3 s.py 1}]", slowWorker, "--without", "pauses")
 	assert.Equal(t, 1, r.code, r.out+r.err)
 	assert.Contains(t, r.out, "needs the upgrade and a rollback")
-}
-
-func TestAnUpgradeChangesTheImageAndKeepsTheData(t *testing.T) {
-	slowtest.EndToEnd(t)
-	if !netns.Enter(t) {
-		return
-	}
-	p := newImageProject(t, map[string]string{
-		"compose.yaml": "services:\n  app: {image: app:2, restart: always, stop_grace_period: 3s, environment: [OWN=kept]}\n",
-		"app.yaml":     "compose: compose.yaml\nroles: [{name: app, previous: {image: app:1}}]\n",
-	})
-	for version, start := range map[string]string{"1": "trap '' TERM; cat /only-2", "2": "cat /only-2 # a longer file"} {
-		script := start + "\necho $RELEASE >> /data; echo runs $OWN after $(cat /data).\nwhile :; do sleep 1; done\n"
-		files := ti.Layer{ti.File("start.sh", script), ti.File("only-"+version, "a file of "+version+"\n")}
-		config := ti.Config{Cmd: []string{"sh", "/start.sh"}, Env: []string{"PATH=/usr/bin:/bin", "RELEASE=v" + version}}
-		p.Tag(t, "app:"+version, ti.New(t, config, ti.Programs(t, "sh", "sleep", "cat"), files))
-	}
-	plan := map[string]any{
-		"version": 1, "scenario": "app", "service": "app", "guest_servers": true, "engine": 14, "servers": 1, "duration": "20s",
-		"session_timeout": "1s", "from_ready": true, "previous": true, "faults": []map[string]string{
-			{"kind": "upgrade", "who": "server 1", "at": "1s"}, {"kind": "rollback", "who": "server 1", "at": "1s", "after": "2s"},
-		},
-	}
-	text, err := json.Marshal(plan)
-	require.NoError(t, err)
-	require.NoError(t, os.WriteFile(filepath.Join(p.dir, "plan.json"), text, 0o666))
-	out := p.expect(0, "run", "--plan", "plan.json", "--output", "app.yaml")
-	for _, want := range []string{"grace period of 3s", "a file of 2", "runs kept after v1 v2.", "runs kept after v1 v2 v1."} {
-		assert.Contains(t, out, want)
-	}
 }

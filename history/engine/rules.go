@@ -100,6 +100,14 @@ type Rules struct {
 	VariablesExcuseNothing bool // a failure stands although it needs a package variable that real processes would not share
 	ExitsEndTheWorker      bool // os.Exit in a client ends the process of the simulator
 
+	// The containers.
+	LongComposeGrace      bool // a service of Compose has the grace period of Kubernetes
+	ShellsPassSignalsOn   bool // if process 1 is a shell, all processes get the stop signal, and without a handler process 1 dies of it
+	UpgradeKeepsContainer bool // another image inherits the files and the host name of the former one
+
+	// ExitsExcusedByTime restarts a client that exits soon after a new session, whatever reason it gives.
+	ExitsExcusedByTime bool
+
 	// ParentsHaveData gives the data "0" to the nodes that the background writer creates above its own.
 	ParentsHaveData bool
 

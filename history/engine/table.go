@@ -93,6 +93,11 @@ func For(engine int) Rules {
 		ExitsEndTheWorker:      until(14),
 		VariablesExcuseNothing: until(14),
 		ParentsHaveData:        until(14),
+		ExitsExcusedByTime:     until(14),
+
+		LongComposeGrace:      until(14),
+		ShellsPassSignalsOn:   until(14),
+		UpgradeKeepsContainer: until(14),
 
 		BasicSockets:    until(5),
 		StoppedResolve:  until(7),

@@ -28,6 +28,27 @@ func ownName(c *container.Spec, role string, instance int) string {
 	return cmp.Or(c.HostName, c.Name, resolved.HostName(role, instance))
 }
 
+// formerName is the host name of a service's container on the previous image. Docker gives each container a new one.
+func formerName(c *container.Spec) string { return "previous-" + c.Name }
+
+// withFormerNames returns the previous version of a role with the host names of its containers.
+func (d *Deployment) withFormerNames(old, role resolved.Role) resolved.Role {
+	containers := old.Command.Containers
+	if !isService(containers) || containers[0].HostName != "" || d.plan.Rules.UpgradeKeepsContainer ||
+		!container.IsOtherImage(containers[0], role.Command.Containers.Of(1)) {
+		return old
+	}
+	command := *old.Command
+	command.Containers = nil
+	for _, c := range containers {
+		named := *c
+		named.HostName = formerName(c)
+		command.Containers = append(command.Containers, &named)
+	}
+	old.Command = &command
+	return old
+}
+
 // ServiceNames returns the names of the services of a Compose file.
 func (d *Deployment) ServiceNames() (all []socket.NamedHost) {
 	system := d.scenario.System
@@ -37,6 +58,9 @@ func (d *Deployment) ServiceNames() (all []socket.NamedHost) {
 	for _, r := range system.Roles {
 		for i, c := range r.Containers {
 			named := socket.NamedHost{Names: slices.Concat([]string{ownName(c, r.Name, i+1), c.Name}, c.Aliases)}
+			if d.plan.Previous && !d.plan.Rules.UpgradeKeepsContainer {
+				named.Names = append(named.Names, formerName(c))
+			}
 			switch {
 			case c.Name == "":
 				continue

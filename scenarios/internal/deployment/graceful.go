@@ -21,11 +21,20 @@ type restartable struct {
 
 func (r restartable) OutlastsGrace(period time.Duration) {
 	r.Explain(fmt.Sprintf("the program still runs after its grace period of %v, and is killed", period))
-	r.d.world.Warn(history.Warning{
+	w := history.Warning{
 		Kind: warnings.FailureInDoubt, Subject: r.role + " needs SIGKILL",
 		Message: fmt.Sprintf("%s still ran %v after its stop signal, and was killed", cmp.Or(r.d.hostNames()[r.Number()], history.ClientName(r.Number())), period),
 		Remedy:  "limit how long it waits for clients and servers when it stops, or give it a longer grace period in production",
-	})
+	}
+	switch r.SignalKept() {
+	case trap.KeptByShell:
+		w.Message += ": its process 1 is a shell, which has not passed the signal on"
+		w.Remedy = "start the program with exec, or pass the signal on in a trap"
+	case trap.KeptByKernel:
+		w.Message += ": its process 1 has no handler for that signal, so Linux has dropped it"
+		w.Remedy = "handle the signal, or give the container an init, as with init: true"
+	}
+	r.d.world.Warn(w)
 }
 
 // atStart returns the role with the command that it starts on.
@@ -46,7 +55,7 @@ func (d *Deployment) addPrevious(c *trap.Config, spec guest.Spec, role resolved.
 	if a := d.options.Archives.Previous; a != nil {
 		archives = *a
 	}
-	c.Previous = d.prepare(spec, old, at, archives)
+	c.Previous = d.prepare(spec, d.withFormerNames(old, role), at, archives)
 	c.Secret = c.Secret || mayKnowSecrets(old, c.Previous)
 	d.hosts[len(d.hosts)-1].Secret = c.Secret
 }

@@ -42,3 +42,19 @@ func (s *Spec) WithImage(m *Image) (*Spec, error) {
 	}
 	return &c, err
 }
+
+// IsOtherImage reports whether both are containers, and going from one to the other makes a new container.
+func IsOtherImage(a, b *Spec) bool { return a != nil && b != nil && a.Dir != b.Dir }
+
+// MountedDirs returns its volumes and bind mounts, which outlive the container.
+func (s *Spec) MountedDirs() (all []string) {
+	for _, dir := range s.Dirs {
+		if at, err := s.Resolve(dir); err == nil {
+			all = append(all, at)
+		}
+	}
+	for _, b := range s.Binds {
+		all = append(all, b.Target)
+	}
+	return all
+}

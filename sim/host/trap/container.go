@@ -4,14 +4,12 @@ package trap
 
 import (
 	"path"
-	"slices"
 	"strings"
 	"syscall"
 
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 	"github.com/zoobreak/zoobreak/sim/host/internal/image"
-	"github.com/zoobreak/zoobreak/sim/host/trap/internal/child"
 	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 
@@ -64,24 +62,6 @@ func (h *host) becomeInit() {
 	if h.first.id == 1 {
 		h.lastID, h.first.subreaper = runtimeIDs, true
 	}
-}
-
-// stopContainer sends the stop signal to the first process, as Docker does, and reports whether it has. A shell would not pass it on.
-func (h *host) stopContainer() bool {
-	if h.container() == nil || slices.Contains(shells, path.Base(h.first.executable)) || path.Base(h.first.executable) == "busybox" {
-		return false
-	}
-	h.first.queue(h.sentBy(0, h.container().StopSignal, child.FromKill))
-	return true
-}
-
-// stopSignal returns the container's stop signal, unless the process ignores that, as bash does SIGQUIT.
-func (p *process) stopSignal() syscall.Signal {
-	c, threads := p.host.container(), p.threads()
-	if c == nil || p.host.rules.BasicContainers || len(threads) == 0 || threads[0].Signals().Ignored.Has(c.StopSignal) {
-		return syscall.SIGTERM
-	}
-	return c.StopSignal
 }
 
 // callerIsRoot reports whether the current call is exempt from the permissions of files.

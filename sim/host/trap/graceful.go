@@ -7,13 +7,14 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
+	"github.com/zoobreak/zoobreak/sim/host/container"
 	"github.com/zoobreak/zoobreak/sim/host/trap/program"
 )
 
 // A graceful restart, and the version that starts. See sim.Restartable.
 
-// defaultGrace is that of Kubernetes.
-const defaultGrace = 30 * time.Second
+// The default grace periods, of Kubernetes and of Compose.
+const defaultGrace, composeGrace = 30 * time.Second, 10 * time.Second
 
 // versions are the programs of a guest that has Config.Previous. Config.Program is the one of its latest incarnation.
 type versions struct {
@@ -52,15 +53,31 @@ func (g *Guest) request() recorded.Circumstance {
 
 // GracePeriod implements sim.Restartable.
 func (g *Guest) GracePeriod() time.Duration {
-	if c := g.config.Program.Container; c != nil && c.StopGrace != nil {
+	switch c := g.config.Program.Container; {
+	case c != nil && c.StopGrace != nil:
 		return *c.StopGrace
+	case c != nil && c.HasPolicy && !g.config.Rules.LongComposeGrace:
+		return composeGrace
 	}
 	return defaultGrace
 }
 
-// ReportHang implements sim.Restartable.
+// SignalKept says why the stop signal of a container has reached no program that could act on it.
+type SignalKept uint8
+
+// The values.
+const (
+	NotKept      SignalKept = iota
+	KeptByShell             // process 1 is a shell, and has signaled nobody
+	KeptByKernel            // process 1 is another program, and has no handler
+)
+
+// SignalKept is about the latest stop signal.
+func (g *Guest) SignalKept() SignalKept { return g.signalKept }
+
+// ReportHang implements sim.Restartable. A program that never got the signal does not hang.
 func (g *Guest) ReportHang(since clock.Instant) time.Duration {
-	if g.Hangs(since) {
+	if g.signalKept == NotKept && g.Hangs(since) {
 		return StackTime
 	}
 	return 0
@@ -99,11 +116,15 @@ func (g *Guest) beginVersion() {
 	g.config.Machine.Record.Log.Fact(history.Fact{Kind: history.VersionStarted, At: g.kernel.Now(), Client: g.Number(), Version: version})
 }
 
-// replaceFiles gives the host the files of the version that is about to start. What programs have written stays.
+// replaceFiles gives the host the files of the version that is about to start. What programs have written stays, but another
+// image makes a new container, which has only the volumes of the former one.
 func (g *Guest) replaceFiles(before *program.Program) {
 	p := g.config.Program
 	if p.Container == nil && slices.Equal(p.Files, before.Files) && slices.Equal(p.Exposed, before.Exposed) {
 		return
+	}
+	if container.IsOtherImage(before.Container, p.Container) && !g.config.Rules.UpgradeKeepsContainer {
+		g.fileSystem("/").DropChanges(append(before.Container.MountedDirs(), program.DiskDir))
 	}
 	for _, at := range append([]string{"/"}, g.storage.memoryDirs()...) {
 		g.fileSystem(at).ForgetLower()

@@ -55,7 +55,8 @@ type Guest struct {
 	host       incarnation // nil before the first start
 	alive      bool
 	restarting func(killed bool) // set from the stop signal of a graceful restart until its end
-	step       *Step             // runs in place of the program
+	signalKept SignalKept
+	step       *Step // runs in place of the program
 	ports      []dialedPort
 	dialers    map[*socket.Socket]string // the Go package behind each pending connection to ZooKeeper
 	taps       []*tap
@@ -159,6 +160,7 @@ func (g *Guest) Start() {
 		g.machine, g.reader, g.ports = g.machine.Next(), g.reader.Next(), nil
 	}
 	g.beginVersion()
+	g.signalKept = NotKept
 	g.waitsSince, g.tests, g.signalled = clock.Never, lines.TestReport{}, nil
 	g.output, g.refusals, g.breaks, g.startedAt = tail{}, nil, nil, g.kernel.Now()
 	g.dialers = map[*socket.Socket]string{}

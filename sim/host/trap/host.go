@@ -3,6 +3,7 @@
 package trap
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/netip"
@@ -80,6 +81,7 @@ type host struct {
 	booting         bool // it is in a fixed boot
 	running, paused bool
 	stopping        bool  // it has been sent SIGTERM
+	hasAskedShell   bool  // at the end of the run, only the shell that is its process 1 has got that so far
 	over            bool  // no thread runs any more
 	exit            *Exit // how the program has ended by itself, once it has
 }
@@ -130,6 +132,9 @@ func startHost(g *Guest, p *program.Program) (*host, error) {
 	h.lastID += c.Machine.Traits.PID
 	address, _ := netip.ParseAddr(c.Machine.Host.Name())
 	h.about = procfs.Host{Name: c.HostName, Addr: address, NameServer: socket.NameServer, Key: c.Machine.Key, Boots: g.machine.Incarnation - 1}
+	if g.runsPrevious() && p.Container != nil {
+		h.about.Name = cmp.Or(p.Container.HostName, c.HostName)
+	}
 	if !c.Rules.RealUserAndPaths {
 		h.about.CPUInfo = abi.CPUInfo
 	}

@@ -117,6 +117,7 @@ func (t *thread) send(info siginfo, to []func(siginfo)) result {
 		return t.refuse("a signal that stops a process", syscall.EPERM)
 	}
 	for i := 0; info.Signal != 0 && i < len(to) && t.host.alive(); i++ {
+		t.host.noteSignalSent(t.process)
 		to[i](info)
 	}
 	return 0
