@@ -11,7 +11,7 @@ import (
 type Exit struct {
 	Code     int
 	WasTold  bool            // Running was false
-	LastLine string          // that the incarnation has logged or printed
+	LastLine record.Printed  // that the incarnation has logged or printed
 	Breaks   []clock.Instant // when its decoded connections ended
 	Stack    []history.Site
 	Record   *record.Recorder // of the incarnation

@@ -47,6 +47,7 @@ const (
 
 func (r *clientRestarts) lossBehind(exit trap.ErrorExit) *recorded.Loss {
 	x := clientExit{ErrorExit: exit, index: held.Of(r.d.log.Sorted()), client: r.client, at: r.d.now(), isRestart: r.exitedAt != 0}
+	x.byTime = r.d.plan.Rules.ExitsExcusedByTime
 	return x.loss()
 }
 

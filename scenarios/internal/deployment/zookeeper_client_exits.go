@@ -1,6 +1,7 @@
 package deployment
 
 import (
+	"regexp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -19,6 +20,7 @@ type clientExit struct {
 	client    int
 	at        clock.Instant
 	isRestart bool // an earlier incarnation has ended by such a loss
+	byTime    bool // see engine.Rules.ExitsExcusedByTime
 }
 
 // loss returns nil if no loss of ZooKeeper explains the exit.
@@ -103,6 +105,8 @@ func (e clientExit) hasCarriedOn(trouble clock.Instant, lostSession bool) bool {
 		ending = last.CallAt // it may wait for seconds to close its session
 	}
 	switch {
+	case back != nil && e.hasOwnReason(back):
+		return true
 	case work != nil:
 		return ending.Sub(work.CallAt) > held.Recently || !lostSession && !(frames.Error{Text: e.Message}).QuotesConnectionError()
 	case back == nil:
@@ -111,4 +115,16 @@ func (e clientExit) hasCarriedOn(trouble clock.Instant, lostSession bool) bool {
 		return ending.Sub(back.ReturnAt) > shutdownTime
 	}
 	return ending.Sub(back.ReturnAt) > held.Reaction
+}
+
+// lossWords are those in which programs say that they have lost a connection, a session, a lock or a role, or a node that stood for one.
+var lossWords = regexp.MustCompile(`(?i)connect|session|expir|zookeeper|\bzk|kazoo|curator|keeper|quorum|time(d )?out|deadline|unavailable|` +
+	`(\b|_)lock|lease|fenc|leader|master|primary|elect|deposed|\brole|owner|member|regist|ephemeral|\bz?nodes?\b|no_?node|node_?exists|restart|supervis`)
+
+// hasOwnReason reports whether the client has read since a handshake, and its last words name another cause than a loss.
+func (e clientExit) hasOwnReason(back *history.Op) bool {
+	reads := func(op *history.Op) bool {
+		return op.Call > back.Call && isCall(op) && held.IsRead(op) && held.IsAnswered(op)
+	}
+	return !e.byTime && e.LastWords != "" && !lossWords.MatchString(e.LastWords) && slices.ContainsFunc(e.requests(), reads)
 }

@@ -13,8 +13,9 @@ import (
 type ErrorExit struct {
 	StartedAt clock.Instant
 	// Breaks are when its decoded connections ended, except by the exit of one of their own processes.
-	Breaks  []clock.Instant
-	Message string // its last words
+	Breaks    []clock.Instant
+	Message   string // its error, or else its last line
+	LastWords string // that message, if it was printed as the reason for this exit
 }
 
 // lossBehind returns nil unless the program has chosen to exit, after it had lost ZooKeeper. OfTest is the exception that
@@ -23,9 +24,9 @@ func (g *Guest) lossBehind(how Exit, wasTold bool, f history.ProcessFailure, ofT
 	if g.config.Lost == nil || wasTold || !isErrorCode(how) || g.hasTrace(f, ofTest) {
 		return nil
 	}
-	x := ErrorExit{StartedAt: g.startedAt, Breaks: g.breaks, Message: cmp.Or(f.Reason, f.Error, f.Message)}
+	x := ErrorExit{StartedAt: g.startedAt, Breaks: g.breaks, Message: cmp.Or(f.Reason, f.Error, f.Message), LastWords: cmp.Or(f.Reason, f.Error)}
 	if f.Test != nil {
-		x.Message = f.Test.Message
+		x.Message, x.LastWords = f.Test.Message, ""
 	}
 	return g.config.Lost(x)
 }

@@ -15,12 +15,16 @@ import (
 func (d *Deployment) SuperviseGoClient(client int) func(x guest.Exit, startedAt clock.Instant, end func()) {
 	r := &clientRestarts{d: d, client: client}
 	return func(x guest.Exit, startedAt clock.Instant, end func()) {
-		f := history.ProcessFailure{Kind: history.Crashed, Exit: fmt.Sprint("exit code ", x.Code), Message: x.LastLine, Error: x.LastLine}
+		f := history.ProcessFailure{Kind: history.Crashed, Exit: fmt.Sprint("exit code ", x.Code), Message: x.LastLine.Line, Error: x.LastLine.Line}
 		if len(x.Stack) > 0 {
 			f.Caller = x.Stack[0].Function
 		}
 		if x.Code != 0 && !x.WasTold {
-			f.Lost = r.lossBehind(trap.ErrorExit{StartedAt: startedAt, Breaks: x.Breaks, Message: x.LastLine})
+			exit := trap.ErrorExit{StartedAt: startedAt, Breaks: x.Breaks, Message: f.Message}
+			if x.LastLine.At == d.now() {
+				exit.LastWords = f.Message
+			}
+			f.Lost = r.lossBehind(exit)
 			x.Record.Do(record.Fact{Kind: history.ProcessFailed, Guest: &history.Guest{Failure: &f}})
 		}
 		if f.Lost != nil {
