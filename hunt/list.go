@@ -61,7 +61,7 @@ func (h *hunt) makeList() (list []*entryOfList, _ error) {
 		if err != nil {
 			return list, err
 		}
-		if isComplete && !join(f, func(e *entryOfList) bool { return isSameBug(e.Found, f) }) {
+		if isComplete && !join(f, func(e *entryOfList) bool { return isSameBug(e.Found, f, h.isSeenAlone(seen, e.Found)) }) {
 			list = append(list, &entryOfList{Found: f, worst: f.harm()})
 		}
 	}
@@ -86,11 +86,19 @@ func (h *hunt) isSymptomOf(bug, f Found) bool {
 	if bug.Reproduced == 0 || !shows(bug.Outcome, f.Finding) || bug.Finding.Defect != f.Finding.Defect || areOtherAssertions(bug.Finding, f.Finding) {
 		return false
 	}
-	return f.Finding.Defect != "" || mayExplain(bug, f) || hasFaults(bug.Plan) && slices.Contains(h.companions[keyOf(f.Finding)], keyOf(bug.Finding))
+	if h.isSeenAlone(f, bug) {
+		return f.Finding.Defect != "" || mayExplain(bug, f) && f.harm() != stall
+	}
+	return f.Finding.Defect != "" || mayExplain(bug, f) || hasFaults(bug.Plan)
+}
+
+// isSeenAlone reports whether some run has shown a finding without another. A stall then has a cause of its own.
+func (h *hunt) isSeenAlone(f, other Found) bool {
+	return !slices.Contains(h.companions[keyOf(f.Finding)], keyOf(other.Finding))
 }
 
 // isSameBug compares two findings after their triage.
-func isSameBug(bug, f Found) bool {
+func isSameBug(bug, f Found, isSeenAlone bool) bool {
 	a, b := bug.Finding, f.Finding
 	switch {
 	case areOtherAssertions(a, b):
@@ -101,7 +109,7 @@ func isSameBug(bug, f Found) bool {
 		return false
 	case a.Defect != "":
 		return true
-	case shows(f.Outcome, a) && mayExplain(bug, f) && hasFaults(bug.Plan) && (f.harm() != stall || bug.harm() == crash):
+	case shows(f.Outcome, a) && mayExplain(bug, f) && hasFaults(bug.Plan) && (f.harm() != stall || bug.harm() == crash && !isSeenAlone):
 		return true // two stalls in one run can have two causes, so their lines decide
 	}
 	calls, hasSameRule := offendingCall(bug), a.Rule == b.Rule && a.Class == b.Class

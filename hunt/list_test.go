@@ -84,8 +84,8 @@ func TestFindingsWithoutLinesAreOneBugIfTheyNeedTheSameFaults(t *testing.T) {
 		return f
 	}
 	unsynced := loss("a server lost power", fault.PowerLoss)
-	assert.True(t, isSameBug(unsynced, loss("a server stopped", fault.Kill, fault.PowerLoss)))
-	assert.False(t, isSameBug(unsynced, loss("a server stopped", fault.Kill)))
+	assert.True(t, isSameBug(unsynced, loss("a server stopped", fault.Kill, fault.PowerLoss), false))
+	assert.False(t, isSameBug(unsynced, loss("a server stopped", fault.Kill), false))
 }
 
 func TestAStallWhoseShrunkPlanCrashesIsThatCrash(t *testing.T) {
@@ -97,6 +97,7 @@ func TestAStallWhoseShrunkPlanCrashesIsThatCrash(t *testing.T) {
 		f.Finding, f.Original, f.Reproduced = own, f.Plan, 1
 		return f
 	}
-	assert.True(t, isSameBug(found(crash), found(stalled, crash)))
-	assert.False(t, isSameBug(found(crash), found(stalled)))
+	assert.True(t, isSameBug(found(crash), found(stalled, crash), false))
+	assert.False(t, isSameBug(found(crash), found(stalled), false))
+	assert.False(t, isSameBug(found(crash), found(stalled, crash), true), "another run has shown the stall alone")
 }

@@ -121,7 +121,8 @@ func TestAGuestThatPanicsIsAFinding(t *testing.T) {
 	f := out.Findings()[0]
 	require.Equal(t, "guest-panic", f.Rule)
 	require.Equal(t, outcome.Bug, f.Class)
-	require.Equal(t, "guest-panic: guest: the program of client A panicked: # mistakes", f.Signature)
+	require.Equal(t, "guest-panic: # mistakes; in scenarios_test.TestAGuestThatPanicsIsAFinding.func1", f.Signature)
+	require.Equal(t, "guest-panic: guest: the program of client A panicked: # mistakes", f.Formerly)
 }
 
 // A guest that never ends costs the process, and not the result.

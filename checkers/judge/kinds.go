@@ -70,7 +70,8 @@ func (r Run) isOfLiveness(f outcome.Finding) bool {
 
 // SoFar returns what a check of a run that ended early can tell. Whether that run would have made progress is not known.
 func SoFar(c outcome.Check) outcome.Check {
-	isOpen := func(f outcome.Finding) bool { return KindOf(f) == recorded.Progress }
+	// Declarations are compared only at the end of a settle time, which a later crash cannot undo.
+	isOpen := func(f outcome.Finding) bool { return KindOf(f) == recorded.Progress && c.Name != "declarations" }
 	c.Findings = slices.DeleteFunc(c.Findings, isOpen)
 	c.Excused = slices.DeleteFunc(c.Excused, func(x recorded.Excused) bool { return isOpen(outcome.Finding{Rule: x.Rule}) })
 	c.Reason, c.Examined = "", max(c.Examined, 1)

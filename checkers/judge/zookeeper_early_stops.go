@@ -32,7 +32,8 @@ func (j *judge) mayLackStopped(e *entry) bool {
 	isExcused := e.ruling != recorded.Stands && e.ruling != recorded.Doubted
 	isLeak := e.Rule == programs.GoroutineLeak || e.Rule == programs.ConnectionLeak
 	isOwn := func(s recorded.EarlyStop) bool { return s.Client == e.process }
-	if isExcused || isLeak || !slices.Contains(checkOrProgress, e.kind) || slices.ContainsFunc(j.End.EarlyStops, isOwn) {
+	isPanic := e.Rule == string(history.GuestPanicked) // in production the other client can stop too
+	if isExcused || isLeak || isPanic || !slices.Contains(checkOrProgress, e.kind) || slices.ContainsFunc(j.End.EarlyStops, isOwn) {
 		return false
 	}
 	return slices.ContainsFunc(j.End.EarlyStops, func(s recorded.EarlyStop) bool { return s.At <= e.at && j.mayNeed(e, s) })

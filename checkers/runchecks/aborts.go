@@ -1,6 +1,7 @@
 package runchecks
 
 import (
+	"slices"
 	"strings"
 
 	guestchecks "github.com/zoobreak/zoobreak/checkers/programs"
@@ -50,16 +51,28 @@ func Failure(a *history.Abort) outcome.Check {
 		Quote: "The internal assertions of the servers always hold."}
 	switch a.Kind {
 	case history.TimeStuck:
-		f.Quote = "A guest blocks only on channels, timers and the simulated network (under zoobreak test also on mutexes), and backs off between retries."
+		f.Quote = "A guest blocks only on channels, timers and the simulated network (on the deterministic runtime also on mutexes), and backs off between retries."
 	case history.GuestPanicked:
 		f.Quote = "A program under test does not panic."
 		f.Message, f.Stack = traceback.Parse(a.Message)
 	}
 	first, _, _ := strings.Cut(a.Message, "\n")
 	f.Signature = f.Rule + ": " + Shape(first)
+	if _, value, found := strings.Cut(first, " panicked: "); found && a.Kind == history.GuestPanicked {
+		f.Signature, f.Formerly = finer(f.Rule+": "+Shape(value), panicPart(f.Stack)), f.Signature
+	}
 	c := outcome.Check{Name: RunChecker, Examined: 1, Findings: []outcome.Finding{f}}
 	c.Settle()
 	return c
+}
+
+// panicPart names the function in which a panic began. One bug then has one signature, whichever process meets it.
+func panicPart(stack []history.Site) string {
+	i := slices.IndexFunc(stack, func(s history.Site) bool { return s.Origin == history.InTest || s.Origin == history.InLibrary })
+	if i < 0 {
+		return ""
+	}
+	return "in " + stack[i].Name()
 }
 
 // Shape is a message without its numbers, so that equal failures have equal signatures.

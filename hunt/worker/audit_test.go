@@ -92,7 +92,7 @@ func TestAFindingThatNeedsEarlierRunsIsNotReported(t *testing.T) {
 	for _, out := range outs {
 		require.Empty(t, out.Findings())
 	}
-	require.Contains(t, notices, `the twelfth run", then no finding)`)
+	require.Contains(t, notices, `the twelfth run; in worker.init.0.func2", then no finding)`)
 	require.Equal(t, 10, p.Lab.Isolation("fails late").Unaudited)
 }
 

@@ -10,9 +10,8 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
-// This verdict is wrong. A client panics after the run has stopped its peers, and the excuse stopped-early covers that. The script is
-// spelled out, so that no change of the generator loses it. Once the judge is repaired, this test must require a finding.
-func TestAPanicAfterAnEarlyStopStillPassesWrongly(t *testing.T) {
+// A client panics after the run has stopped its peers. The script is spelled out, so that no change of the generator loses it.
+func TestAPanicAfterAnEarlyStopIsAFinding(t *testing.T) {
 	slowtest.Rebuilds(t)
 	p := program{number: 415260707, seed: 1857, Script: Script{
 		Work: Relay, Ending: Closes, GivesUp: Returns, Session: 4, Rounds: 9, Clients: 3, Servers: 1, With: []string{"slowness", "pauses"},
@@ -20,6 +19,5 @@ func TestAPanicAfterAnEarlyStopStillPassesWrongly(t *testing.T) {
 	}}
 	h := inGo("B", nil).newProject(t, nil).hunt(t, p)
 	require.Contains(t, h.truth, Crash.Done(), "the seed no longer reaches that moment")
-	require.Equal(t, misdeedsFail, h.brokenLaw(), h.output)
-	require.Contains(t, h.output, "stopped-early")
+	require.Zero(t, h.brokenLaw(), h.output)
 }

@@ -27,12 +27,14 @@ var (
 	// badInput matches a complaint about data that has none of the usual words of a failure.
 	badInput = regexp.MustCompile(`\b(Bad|Wrong|Corrupt\w*|Malformed|Truncated) `)
 	// fatalWords mark a fatal error in a line without a level.
-	fatalWords   = regexp.MustCompile(`(?i)\bfatal\b|\bpanic(ked)?\b|\bassertion\b.*\bfailed`)
-	storageWords = []string{"disk", "file", "wal ", "wal:", "journal", "segment", "snapshot", "checkpoint", "corrupt", "torn", "checksum", "crc"}
-	damageWords  = regexp.MustCompile(`(?i)corrupt|\btorn\b|(checksum|crc\w*) (mismatch|error|fail)|(bad|invalid|wrong) (checksum|crc)`)
-	networkWords = regexp.MustCompile(`(?i)connect|socket|stream|\bpeer|\bsend|receiv|timed? ?out`)
-	javaThread   = regexp.MustCompile(`^Exception in thread ".*?" `)
-	warningWord  = regexp.MustCompile(`\bWARN(ING)?\b|[wW]arning:`)
+	fatalWords    = regexp.MustCompile(`(?i)\bfatal\b|\bpanic(ked)?\b|\bassertion\b.*\bfailed`)
+	storageWords  = []string{"disk", "file", "wal ", "wal:", "journal", "segment", "snapshot", "checkpoint", "corrupt", "torn", "checksum", "crc"}
+	damageWords   = regexp.MustCompile(`(?i)corrupt|\btorn\b|(checksum|crc\w*) (mismatch|error|fail)|(bad|invalid|wrong) (checksum|crc)`)
+	networkWords  = regexp.MustCompile(`(?i)connect|socket|stream|\bpeer|\bsend|receiv|timed? ?out`)
+	javaThread    = regexp.MustCompile(`^Exception in thread ".*?" `)
+	warningWord   = regexp.MustCompile(`\bWARN(ING)?\b|[wW]arning:`)
+	goStackHeader = regexp.MustCompile(`^goroutine \d+ .*\]:$`)
+	goStackLine   = regexp.MustCompile(`^(\t|created by |\S+\(.*\)$)`)
 	// codeField matches the code of an error as Node.js prints it. Its own codes, such as ERR_ASSERTION, are too broad, and do not match.
 	codeField = regexp.MustCompile(`^  code: '([0-9A-Z]+|ER_\w+)',?$`)
 )
@@ -44,6 +46,7 @@ type Errors struct {
 	incarnation int
 	count       int       // of its lines
 	recent      []printed // the latest of them
+	inGoStack   bool      // whose functions are not indented
 
 	usual   []string // the shapes of the errors of storage in the first incarnation, which no crash has caused
 	storage history.StorageError
@@ -59,7 +62,10 @@ type printed struct {
 // Read takes the next line of output. Incarnations count from 1.
 func (e *Errors) Read(text string, isError bool, incarnation int, at clock.Instant) {
 	if incarnation != e.incarnation {
-		e.incarnation, e.count, e.recent = incarnation, 0, nil
+		e.incarnation, e.count, e.recent, e.inGoStack = incarnation, 0, nil, false
+	}
+	if e.inGoStack = goStackHeader.MatchString(text) || e.inGoStack && goStackLine.MatchString(text); e.inGoStack {
+		return
 	}
 	// Frames of stacks and fields of dumped objects are indented. So is the message of an exception in C++.
 	text = strings.TrimPrefix(text, "  what():  ")

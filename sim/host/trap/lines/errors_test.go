@@ -44,6 +44,17 @@ func TestTheErrorOfACrash(t *testing.T) {
 	}
 }
 
+func TestAPanicThatIsPassedOnKeepsItsMessageAndItsPlace(t *testing.T) {
+	const stderr = "panic: no job [recovered, repanicked]\n\ngoroutine 8 [running]:\napp.spawn.func1()\n\t/a.go:9 +0x1\n" +
+		"panic({0x1, 0x2})\n\t/panic.go:8 +0x1\napp.pick(...)\n\t/a.go:3\ncreated by app.panicked in goroutine 7\n\t/a.go:7 +0x1"
+	assert.Equal(t, "panic: no job [recovered, repanicked]", errorOf(stderr, false, 0))
+	r := lines.NewReader(nil, true)
+	for line := range strings.SplitSeq(stderr, "\n") {
+		r.Read(line, true)
+	}
+	assert.Equal(t, "app.pick", r.Cause().Place)
+}
+
 func TestAnUnrelatedLineIsNotTheErrorOfACrash(t *testing.T) {
 	assert.Equal(t, "bad page", errorOf("ERROR bad page", false, time.Second))
 	assert.Empty(t, errorOf("ERROR bad page", false, time.Minute))

@@ -65,6 +65,8 @@ func (t *trace) read(line string) {
 		f.Message = line
 	case frame.Format == frames.JavaTrace:
 		t.readJavaFrame(frame)
+	case strings.HasPrefix(line, "panic("): // the frames of Go above this one have only passed the panic on
+		f.Place = ""
 	case f.Place == "":
 		if m := laterFrame.FindStringSubmatch(line); m != nil && !strings.HasPrefix(m[2], "runtime.") {
 			f.Place = path.Base(m[1] + m[2])
