@@ -68,9 +68,9 @@ func otherOrigin(r *Saved, replay *outcome.Outcome) string {
 func runtimeName(tier string) string {
 	switch tier {
 	case "A":
-		return "plain go test (--tier A)"
+		return "the stock Go runtime (--tier A)"
 	case "B":
-		return "zoobreak test (--tier B)"
+		return "the deterministic runtime (--tier B)"
 	}
 	return "--tier " + tier
 }

@@ -70,7 +70,7 @@ const (
 
 // whyReplaysDiffer explains, by tier, that all replays or some have not shown a finding.
 var whyReplaysDiffer = map[string]struct{ all, some string }{
-	"A":       {keptState, "did not show it: under plain go test, the order of goroutines and of maps varies. A failure that zoobreak test finds replays exactly."},
+	"A":       {keptState, "did not show it: on the stock Go runtime, the order of goroutines and of maps varies."},
 	"B":       {keptState, unseeded},
 	"process": {"It is unconfirmed: no replay in a new process showed it, so it need not be a bug of the program.", unseeded},
 	"exact":   {"", "of a deterministic scenario ran differently: that is a bug in zoobreak."},

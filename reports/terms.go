@@ -17,8 +17,8 @@ var classes = map[outcome.Class]string{
 }
 
 var tiers = map[string]Detail{
-	"A": {"stock Go runtime", "Go programs ran as under plain go test, so a replay may differ."},
-	"B": {"patched Go runtime", "Go programs ran as under zoobreak test, where the seed also schedules goroutines."},
+	"A": {"stock Go runtime", "The seed did not schedule goroutines, so a replay may differ."},
+	"B": {"patched Go runtime", "The seed also scheduled the goroutines of Go programs."},
 }
 
 // Terms defines the words of zoobreak that the report uses, for a reader who has only the report.

@@ -240,7 +240,7 @@ func TestScenariosAdmitTheirOwnPlansOnly(t *testing.T) {
 	if guest.Exact {
 		require.NoError(t, lockScenario().Admit(q))
 	} else {
-		require.EqualError(t, lockScenario().Admit(q), "faults[2]: pause can happen to the clients of scenario lock only under zoobreak test: they are guests, and the stock Go runtime can neither pause them nor change their clocks")
+		require.EqualError(t, lockScenario().Admit(q), "faults[2]: pause can happen to the clients of scenario lock only on the deterministic runtime: they are guests, and the stock Go runtime can neither pause them nor change their clocks")
 	}
 	for range guest.MaxLives - 2 {
 		q.Faults = append(q.Faults, fault.Clause{Kind: fault.Restart, Who: fault.Client(1)})

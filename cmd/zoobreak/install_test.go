@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
@@ -84,7 +85,7 @@ func TestInstalling(t *testing.T) {
 
 func (u *newUser) huntsAnywhere(t *testing.T) {
 	dir := u.folder(t, "anywhere")
-	r := requireReproduces(t, dir, "zoobreak hunt lock --seeds 1..1", "determinism: as under zoobreak test", u.env...)
+	r := requireReproduces(t, dir, "zoobreak hunt lock --seeds 1..1", "determinism: deterministic runtime", u.env...)
 	requireReproduces(t, dir, printed(t, toReproduce, r.out), "reproduced:", u.env...)
 
 	finding := filepath.Dir(printed(t, `(?m)^first finding:  (.*)`, r.out))

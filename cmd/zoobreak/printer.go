@@ -88,9 +88,9 @@ func determinism(all []*scenarios.Scenario) string {
 	case i < 0:
 		return "full (every replay is identical)"
 	case all[i].Exact():
-		return "as under zoobreak test (the seed also schedules goroutines, so every replay is identical)"
+		return "deterministic runtime (the seed also schedules goroutines, so every replay is identical)"
 	}
-	return "as under plain go test (stock Go runtime, so a replay may differ)"
+	return "stock Go runtime (a replay may differ)"
 }
 
 // accepts says what is no failure here, by the file that tests have too.

@@ -91,7 +91,7 @@ func warnOfFallBack(why error) {
 	warnNow(os.Stderr, warnings.MachineLimit, "running on the stock Go runtime, without %s: %v", onlyInTierB, why)
 }
 
-// tierBLost returns the warning of each test that falls back. It leaves out the compiler's errors, which fallBack prints once.
+// tierBLost returns the warning of a hunt that falls back. It leaves out the compiler's errors, which fallBack prints once.
 func tierBLost(why error) history.Warning {
 	const mode, lost = "tier B", "the test runs without " + onlyInTierB
 	if unfit := new(overlay.UnfitError); errors.As(why, &unfit) {

@@ -29,12 +29,12 @@ func TestTierBIsNotGivenUpSilently(t *testing.T) {
 	require.Empty(t, r.err)
 }
 
-// laterGo is a go command of a release that no edit fits. For go test it prints what the tests would be told.
+// laterGo is a go command of a release that no edit fits. For go test it prints the tier that the tests would be asked for.
 const laterGo = `#!/bin/sh
 case "$*" in
 "env -json"*) echo '{"GOVERSION": "go1.99.0", "GOROOT": "/nowhere"}' ;;
 "env GOVERSION") echo go1.99.0 ;;
-test*) echo "told: $ZOOBREAK_TIER_B_LOST" ;;
+test*) echo "tier: $ZOOBREAK_TIER" ;;
 esac
 `
 
@@ -45,13 +45,14 @@ func useALaterGo(t *testing.T) {
 	t.Setenv("ZOOBREAK_TIER", "")
 }
 
-func TestTestsAreToldThatTierBIsLost(t *testing.T) {
+// Each test then says itself that it has no copy, and what it loses.
+func TestALaterGoLeavesTheChoiceToTheTests(t *testing.T) {
 	useALaterGo(t)
 	r := zoobreak(t, "test", ".")
 	require.Equal(t, 0, r.code, r.err)
-	require.Contains(t, r.err, "go1.99.0 is not supported")
-	require.Regexp(t, `^told: \{"kind":"toolchain-limit".*tier B cannot work on go1.99.0: the test runs without exact replays.* kills`, r.out)
-	require.Equal(t, "told: \n", zoobreak(t, "test", "--tier", "A", ".").out, "nothing is lost by choice")
+	require.Equal(t, "tier: \n", r.out)
+	require.Equal(t, "tier: A\n", zoobreak(t, "test", "--tier", "A", ".").out)
+	require.Contains(t, zoobreak(t, "test", "--tier", "B", ".").err, "go1.99.0 is not supported")
 }
 
 func TestAModeThatALaterGoLacksLeavesAStrictHuntWithoutAVerdict(t *testing.T) {

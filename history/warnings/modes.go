@@ -14,7 +14,7 @@ func ModeLost(mode, runtime, lost, remedy string) history.Warning {
 var DialsOutside = history.Warning{
 	Kind: ServersUnreached, Subject: "p.Dial",
 	Message: "a client has called p.Servers, and none has dialed through p.Dial; a library that dials by itself reaches no simulated server from one process",
-	Remedy:  "give p.Dial to the library, or run the test with zoobreak test",
+	Remedy:  "give p.Dial to the library, or run the test where it can build its deterministic copy",
 }
 
 // LossUnproven is the warning that a system did not start on empty disks, without its texts.

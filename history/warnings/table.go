@@ -122,7 +122,7 @@ var blindSpots = []Row{
 	{
 		Kind: ToolchainLimit, Result: NoVerdict, Title: "Mode cannot run here",
 		Meaning:  "A mode or a way of running that the test asked for cannot work with this runtime or these tools.",
-		Remedy:   "Follow the warning. In Go, run the test with zoobreak test.",
+		Remedy:   "Follow the warning.",
 		Formerly: []history.WarningKind{"no-thread-points", "setting-ignored"},
 	},
 	{

@@ -67,7 +67,7 @@ func targets(k fault.Info) (all []string) {
 		}
 	}
 	if k.Can&fault.Own != 0 {
-		all = append(all, "but a guest only under zoobreak test")
+		all = append(all, "but a guest only on the deterministic runtime")
 	}
 	return all
 }
@@ -133,7 +133,7 @@ func (b *Book) addTriggers() {
 		case x.Name == fault.OnAcquire, x.Name == fault.OnRead:
 			e.Commands = []Command{{"zoobreak hunt recipe-lock", "draws it, among others"}}
 		case c.AtCrashPoint():
-			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; HuntCluster draws it under zoobreak test"}}
+			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; HuntCluster draws it"}}
 		case ofMessage, x.Name == fault.OnUnusual, slices.Contains([]string{fault.OnRequest, fault.OnReplying, fault.OnReply, fault.OnWatching, fault.OnAuthenticating, fault.OnRewatching}, x.Name):
 			e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that uses it; see docs/faults.md"}}
 		case x.Name == fault.OnHolding, x.Name == fault.OnStaying, x.Name == fault.OnWaiting, x.Name == fault.OnRacing, x.Name == fault.OnOutdated:

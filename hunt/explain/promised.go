@@ -24,7 +24,7 @@ import (
 // ofRuns are the rules that findings name when a run could not go on, or a program did not.
 var ofRuns = append([]Named{
 	{"assertion", "The internal assertions of the servers always hold."},
-	{"stuck", "A guest blocks only on channels, timers and the simulated network (under zoobreak test also on mutexes), and backs off between retries."},
+	{"stuck", "A guest blocks only on channels, timers and the simulated network (on the deterministic runtime also on mutexes), and backs off between retries."},
 	{"guest-panic", "A program under test does not panic."},
 	{"process-crash", "A process neither crashes nor fails before it is told to stop."},
 	{"background-crash", "No uncaught exception ends a thread, and no worker process crashes."},

@@ -52,8 +52,8 @@ var meanings = []struct {
 	{Probe, "a scenario file that has a probe"},
 	{RealProcesses, "a program, or a scenario file that has roles"},
 	{Finishing, "a program that must finish, by --finish or finish: true"},
-	{ControlledClients, "clients that are real processes, or run under zoobreak test"},
-	{ControlledServers, "servers that are real processes, or run under zoobreak test"},
+	{ControlledClients, "clients that are real processes, or run on the deterministic runtime"},
+	{ControlledServers, "servers that are real processes, or run on the deterministic runtime"},
 	{Registered, "a Go test that registers that custom fault"},
 }
 

@@ -135,8 +135,8 @@ func places(list []goroutine) (out []string) {
 // virtual time passes.
 func explainMutex(waiter goroutine, all []goroutine) *StuckError {
 	holder, found := findHolder(waiter, all)
-	return &StuckError{NeedsTierB: found, Report: fmt.Sprintf("%s waits for a mutex, %s. Under plain go test virtual time cannot pass while a goroutine waits for a mutex. "+
-		"Use zoobreak test, which can run this. Release the mutex before the blocking call to run it in both.", waiter.culprit().place(), holder)}
+	return &StuckError{NeedsTierB: found, Report: fmt.Sprintf("%s waits for a mutex, %s. On the stock Go runtime virtual time cannot pass while a goroutine waits for a mutex. "+
+		"The deterministic runtime can run this. Release the mutex before the blocking call to run it in both.", waiter.culprit().place(), holder)}
 }
 
 // findHolder guesses who holds the mutex: a goroutine, blocked elsewhere, that is further on in the waiter's own
