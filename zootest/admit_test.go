@@ -93,6 +93,7 @@ func TestEveryWorldRunsOrIsRefusedInOneSentence(t *testing.T) {
 			d := drawer{rand.New(rand.NewPCG(seed, 0))}
 			s, described, err := oneOf(d, d.world, d.cluster)()
 			if err == nil {
+				scenarios.LeaveOutControl(s)
 				d.applyOptions(t, s)
 				err = admitFirstPlan(s)
 			}

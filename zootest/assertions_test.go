@@ -104,7 +104,7 @@ func TestAnAssertionBeforeAPanicIsTold(t *testing.T) {
 // A test that has failed stays so, which is not the fault of the runs that come later.
 func TestAFailureIsOfOneRun(t *testing.T) {
 	slowtest.ParallelWithShortSeeds(t)
-	passed, output := victim(t, t.TempDir(), "^Once$", "-zoobreak.seeds=1..8", inOneProcess)
+	passed, output := victim(t, t.TempDir(), "^Once$", "-zoobreak.seeds=1..8", inOneProcess, onStockRuntime)
 	require.True(t, passed, output)
 	require.Contains(t, output, "Accepted: test-failed, violated in 1 run", "the one that fails is an observing run")
 

@@ -18,7 +18,6 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 	"github.com/zoobreak/zoobreak/sim/guest"
-	"github.com/zoobreak/zoobreak/sim/host/trap"
 )
 
 func init() {
@@ -57,13 +56,11 @@ func TestOverlappingCallsOfCloseAreNoFinding(t *testing.T) {
 	slowtest.ParallelWithShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Overlapping$", "-test.v=false", "-zoobreak.seeds=1..6")
 	require.True(t, passed, output)
-	if trap.Available() == nil {
-		require.NotContains(t, output, "could not be finished", "the seeds that stall run as processes")
-	}
-	passed, output = victim(t, t.TempDir(), "^Overlapping$", "-test.v=false", "-zoobreak.seeds=1..6", "-zoobreak.processes=false")
+	require.NotContains(t, output, "could not be finished")
+	passed, output = victim(t, t.TempDir(), "^Overlapping$", "-test.v=false", "-zoobreak.seeds=1..6", "-zoobreak.processes=false", onStockRuntime)
 	require.True(t, passed, output)
 	if !guest.Exact {
-		require.Regexp(t, `warning: Overlapping: \d of 6 runs could not be finished: .*Close\) waits for a mutex, held by a goroutine that waits \(select\) at .*Close.*Use zoobreak test, which can run this`, output)
+		require.Regexp(t, `warning: Overlapping: \d of 6 runs could not be finished: .*Close\) waits for a mutex, held by a goroutine that waits \(select\) at .*Close.*The deterministic runtime can run this`, output)
 	}
 }
 

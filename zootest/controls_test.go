@@ -3,6 +3,7 @@ package zootest
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -11,7 +12,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 func init() {
@@ -30,8 +30,8 @@ func TestAHuntWithoutFaultsOnOneWorker(t *testing.T) {
 	require.True(t, passed, output)
 	require.Contains(t, output, "Not tested: any fault.")
 	require.NotContains(t, output, "warning")
-	if !guest.Exact { // tier B repeats runs in new processes
-		require.Len(t, files(t, filepath.Join(dir, "process-*")), 3, "the test, the worker of its first run, and that of its seeds")
+	if runtime.GOOS == "linux" {
+		require.Len(t, files(t, filepath.Join(dir, "process-*")), 1, "what the set-up of a worker writes stays private")
 	}
 
 	passed, output = victim(t, dir, "^Fine$", "-zoobreak.no-faults")

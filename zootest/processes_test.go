@@ -275,7 +275,7 @@ func TestWhatCannotCrossAProcessIsRefused(t *testing.T) {
 
 func TestAVariableThatWasNotSharedLeavesNoVerdict(t *testing.T) {
 	t.Parallel()
-	require.Regexp(t, `no verdict: the program changes holders,`, withoutFaults(t, t.TempDir(), "Captures", false))
+	require.Regexp(t, `no verdict: the program changes a captured variable,`, withoutFaults(t, t.TempDir(), "Captures", false))
 }
 
 func TestATestWithoutAVerdictInOneProcessRunsAsProcesses(t *testing.T) {
@@ -299,8 +299,9 @@ func TestAFindingOfClientsThatNeverConnectedIsNotKept(t *testing.T) {
 	if !netns.Enter(t) {
 		return
 	}
+	require.NotRegexp(t, asProcessesOnly, withoutFaults(t, t.TempDir(), "DialsByItself", true), "the copy simulates package net")
 	dir := t.TempDir()
-	output := withoutFaults(t, dir, "DialsByItself", true)
+	output := withoutFaults(t, dir, "DialsByItself", true, onStockRuntime)
 	require.Regexp(t, asProcessesOnly+`.*dials by itself(?s:.*)1 seed passed`, output)
 	require.NotContains(t, output, "fails:")
 	require.Empty(t, files(t, filepath.Join(dir, kept, "*.json")))
@@ -334,9 +335,9 @@ func TestARefusalThatNeedsAFaultEndsTheHuntToo(t *testing.T) {
 	realproc.Need(t)
 	slowtest.Mark(t)
 	passed, output := victim(t, t.TempDir(), "^SharesAfterAKill$", "-zoobreak.processes", "-zoobreak.seeds=1..20", "-zoobreak.workers=1")
-	require.False(t, passed, output)
+	require.True(t, passed, output)
 	require.Contains(t, output, "stays in one process")
-	require.Contains(t, output, "no verdict: Pauses, Kills, Clocks and Slowness are left out")
+	require.Contains(t, output, "zoobreak.tier B")
 }
 
 func TestARefusalInASavedPlanKeepsTheTestInOneProcess(t *testing.T) {

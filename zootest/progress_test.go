@@ -49,7 +49,7 @@ func TestAFindingIsPrintedAtOnceAndShrinkingCanBeLimited(t *testing.T) {
 func TestCtrlCReportsAndSavesTheBestPlanSoFar(t *testing.T) {
 	slowtest.ParallelWithShortSeeds(t)
 	dir := t.TempDir()
-	passed, output := victim(t, dir, "^Interrupted$", "-zoobreak.seeds=1..1")
+	passed, output := victim(t, dir, "^Interrupted$", "-zoobreak.seeds=1..1", onStockRuntime)
 	require.False(t, passed)
 	require.Regexp(t, `(?s)interrupted; reporting.*breaks the rule here.*Shrinking was stopped early.*nothing was run: interrupted`, output)
 	require.Len(t, files(t, filepath.Join(dir, "testdata/zoobreak/*")), 1)

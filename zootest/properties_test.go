@@ -166,7 +166,7 @@ func TestPropertiesInAHunt(t *testing.T) {
 
 // Repeating a run does not show this state, so the pool does not notice it.
 func TestAPropertyThatRemembersAnotherSeedIsNoExpectedFinding(t *testing.T) {
-	passed, output := victim(t, t.TempDir(), "^PropertyRemembers$", "-zoobreak.workers=1", "-zoobreak.shrink=0")
+	passed, output := victim(t, t.TempDir(), "^PropertyRemembers$", "-zoobreak.workers=1", "-zoobreak.shrink=0", onStockRuntime)
 	require.False(t, passed, output)
 	require.Contains(t, output, `the property "same" keeps state`)
 }

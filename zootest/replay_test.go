@@ -83,14 +83,14 @@ func TestAFailureThatNoNewProcessShowsIsNotSaved(t *testing.T) {
 	slowtest.EndToEnd(t)
 	t.Parallel()
 	dir := t.TempDir()
-	passed, output := victim(t, dir, "^Unrepeatable$", "-zoobreak.seeds=1..1", "-zoobreak.no-faults", inOneProcess) // so no other run comes first
+	passed, output := victim(t, dir, "^Unrepeatable$", "-zoobreak.seeds=1..1", "-zoobreak.no-faults", inOneProcess, onStockRuntime) // so no other run comes first
 	require.False(t, passed, output)
 	require.Contains(t, output, "replayed 0 of 20")
 	require.NotContains(t, output, ": deterministic")
 	require.Contains(t, output, "The plan was not saved")
 	require.Empty(t, files(t, filepath.Join(dir, kept, "*")))
 
-	_, output = victim(t, t.TempDir(), "^Unrepeatable$", "-zoobreak.seeds=6..6", inOneProcess) // it has no simple run
+	_, output = victim(t, t.TempDir(), "^Unrepeatable$", "-zoobreak.seeds=6..6", inOneProcess, onStockRuntime) // it has no simple run
 	require.Contains(t, output, "a run that only observed the programs broke test-failed")
 }
 

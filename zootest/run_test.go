@@ -62,7 +62,7 @@ func TestHowTestsEnd(t *testing.T) {
 		{"Twice", nil, false, `a test can hunt only once`},
 		{"Knowing", nil, true, `"NO-ORPHAN" is accepted, and no finding`},
 		{"Unseeing", []string{"-zoobreak.seeds=1..20"}, false, `20 runs prove nothing about dozing`},
-		{"Fatal", []string{"-test.short"}, false, `(?s)crashed: short: true.*: (stock Go runtime|deterministic), replayed`},
+		{"Fatal", []string{"-test.short"}, false, `(?s)exit code 1: short: true.*: deterministic, replayed`},
 		{"Hanging", []string{"-test.timeout=16s"}, false, `a run had not ended when the time budget ran out`},
 		{"Fine", []string{"-zoobreak.strategy=portfolio", "-zoobreak.seeds=1..40"}, true, `40 seeds \(`},
 		{"Fine", []string{"-zoobreak.strategy=luck"}, false, `no strategy is called "luck"`},

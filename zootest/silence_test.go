@@ -126,9 +126,9 @@ func TestStateOfEarlierRunsIsNamed(t *testing.T) {
 	seeds := "-zoobreak.seeds=1.." + strconv.Itoa(3*runtime.NumCPU()) // some worker gets a third run
 	passed, output := victim(t, t.TempDir(), "^Captured$", seeds)
 	require.True(t, passed, output)
-	require.Contains(t, output, "using one process per run: a captured or package-level variable")
+	require.Contains(t, output, "using one process per run: captured or package-level state")
 
-	passed, output = victim(t, t.TempDir(), "^Accumulated$", seeds, "-zoobreak.shrink=0")
+	passed, output = victim(t, t.TempDir(), "^Accumulated$", seeds, "-zoobreak.shrink=0", onStockRuntime)
 	require.False(t, passed, output)
 	require.Contains(t, output, "The usual cause is a captured or package-level variable")
 }

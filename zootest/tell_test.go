@@ -51,7 +51,7 @@ func TestABuildServerIsTold(t *testing.T) {
 	t.Setenv("GITHUB_STEP_SUMMARY", summary)
 	passed, output := victim(t, dir, "^Broken$")
 	require.False(t, passed)
-	for _, name := range []string{"seed [0-9]+", "tier A", "digest [0-9a-f]{16}", "signature ME-effect: .*"} {
+	for _, name := range []string{"seed [0-9]+", "tier B", "digest [0-9a-f]{16}", "signature ME-effect: .*"} {
 		require.Regexp(t, `=== ATTR +Broken zoobreak\.`+name, output)
 	}
 	require.Regexp(t, `(?m)^::error file=`+filepath.Base(dir)+`/zootest_test.go,line=\d+,title=Lost update under a lock%2C rule ME-effect \[\w+\]::Lost update under a lock, rule ME-effect .*%0A.*zb1:`, output)

@@ -98,10 +98,9 @@ func init() {
 			})
 		}},
 		{Name: "AsksForKillsInACluster", F: func(t *testing.T) {
-			HuntCluster(t, Cluster{
-				Servers: []Role{{Name: "store", Count: 1, Run: func(p *Process) { <-p.Context().Done() }}},
-				Clients: []Role{{Name: "user", Count: 1, Run: idles}}, ClientKills: true,
-			})
+			c := dialing("db1:80")
+			c.ClientKills = true
+			HuntCluster(t, c)
 		}},
 		{Name: "RegistersTwice", F: func(t *testing.T) {
 			Hunt(t, pair, func(p *Process) {
@@ -186,7 +185,7 @@ func TestStrongSeedsRestartClientsAndTheirPlansReplay(t *testing.T) {
 		_, output := victim(t, dir, "^RestartsFail$", args...)
 		require.Regexp(t, `(?s)a second incarnation.*zoobreak.tier B`, output)
 	}
-	withStrongSeeds(t, t.TempDir(), "RestartsFail", true, "-zoobreak.seeds=12..13")
+	withStrongSeeds(t, t.TempDir(), "RestartsFail", true, "-zoobreak.without=kills")
 	withStrongSeeds(t, t.TempDir(), "RestartsFail", true, "-zoobreak.expect=guest-panic")
 }
 

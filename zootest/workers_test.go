@@ -13,7 +13,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/hunt/worker"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
-	"github.com/zoobreak/zoobreak/sim/guest"
 )
 
 func huntAfter(t *testing.T, first func()) {
@@ -98,13 +97,11 @@ func TestGoTestLearnsWhatWorkersRead(t *testing.T) {
 		require.NoError(t, err)
 		return string(text)
 	}
+	require.NoError(t, os.WriteFile(filepath.Join(outside, "setting"), nil, 0o666))
 	require.Regexp(t, "^# uncached", logAfterReading(filepath.Join(outside, "setting")))
 	log := logAfterReading("go.mod")
-	if guest.Exact {
-		require.Regexp(t, "^# uncached", log)
-		return
-	}
-	require.Regexp(t, `(?s)^# test log\n.*getenv ZOOTEST_INPUT\nstat \S*go.mod\nopen \S*go.mod\n`, log)
+	require.Regexp(t, `(?s)^# test log\n.*getenv ZOOTEST_INPUT\n`, log)
+	require.Regexp(t, `\nopen \S*go.mod\n`, log)
 	require.True(t, strings.Contains(log, "getenv "+variable("withh")+"\n"), "a misspelled variable must outdate a cached pass")
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/zoobreak/zoobreak/hunt"
+	"github.com/zoobreak/zoobreak/internal/lib/self"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 )
@@ -105,14 +106,21 @@ func forgotten(p *Process) {
 	}
 }
 
+// onStockRuntime is an argument of victim. Only there do the runs of a test share real files.
+const onStockRuntime = self.TierEnv + "=A"
+
 // victim runs one victim in a directory, as go test would, and returns what it printed.
 func victim(t *testing.T, dir, pattern string, args ...string) (passed bool, output string) {
 	t.Helper()
 	var out bytes.Buffer
+	env := slowtest.Env(t, os.Environ()...)
+	if i := slices.Index(args, onStockRuntime); i >= 0 {
+		env, args = append(env, onStockRuntime), slices.Concat(args[:i], args[i+1:])
+	}
 	c := exec.Command(os.Args[0], append([]string{"-test.v", "-test.run=" + pattern, "-zoobreak.seeds=1..3"}, args...)...)
 	c.Dir, c.Stdout, c.Stderr = dir, &out, &out
-	c.Env = append(slowtest.Env(t, os.Environ()...), victimsOnly+"=1", "GORACE=atexit_sleep_ms=0") // or each would end a second late
-	c.Env = append(c.Env, variable("no-neighbors")+"=true")                                        // they cost runs: see withNeighbors
+	c.Env = append(env, victimsOnly+"=1", "GORACE=atexit_sleep_ms=0") // or each would end a second late
+	c.Env = append(c.Env, variable("no-neighbors")+"=true")           // they cost runs: see withNeighbors
 	err := c.Run()
 	var exit *exec.ExitError
 	if err != nil && !errors.As(err, &exit) {
@@ -190,7 +198,7 @@ func TestAHuntThatProvesNothingFails(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Lazy$")
 	require.False(t, passed)
 	require.Contains(t, output, "zootest: no verdict: 3 runs prove nothing: 3 vacuous, 0 undecided")
-	require.Contains(t, output, "Connect to p.Servers() through p.Dial")
+	require.Contains(t, output, "Connect to the addresses of p.Servers()")
 	require.NotContains(t, output, advice.Unfired)
 }
 
@@ -229,7 +237,7 @@ func TestMistakesOfTheCaller(t *testing.T) {
 		{"^Forgetful$", "-test.v", `zootest: Accept: there is no rule "ME-beleif"`},
 		{"^Large$", "-test.v", "zootest: invalid world: servers is 10; it must be 1 to 9"},
 	} {
-		passed, output := victim(t, dir, c.pattern, c.arg)
+		passed, output := victim(t, dir, c.pattern, c.arg, onStockRuntime)
 		require.False(t, passed)
 		require.Contains(t, output, c.sentence)
 	}

@@ -289,7 +289,7 @@ func idleCluster(servers int) *scenarios.Scenario {
 	idle := func(*guest.Process) {}
 	service := &scenarios.Service{Name: "idle", Roles: []scenarios.Role{{Name: "server", Count: servers, Run: idle}}}
 	s := scenarios.Cluster(service, 5*time.Second, 40*time.Second, scenarios.Role{Name: "client", Count: 2, Run: idle})
-	s.Faults.Kinds = []fault.Kind{fault.Kill, fault.PowerLoss}
+	s.Faults.Kinds, s.ExactWorkers = []fault.Kind{fault.Kill, fault.PowerLoss}, true
 	return s
 }
 
@@ -311,8 +311,11 @@ func TestEveryStrategyKeepsToTheLimitOfIncarnations(t *testing.T) {
 			for n := range uint64(40) {
 				x := strategy.Next(n)
 				strategy.Learn(x, pretend(x))
-				require.LessOrEqual(t, servers*(9+len(x.Plan.Faults))+3, guest.MaxLives, name)
-				kills += len(x.Plan.Faults)
+				isHarmless := func(c fault.Clause) bool { return c.Kind != fault.Kill && c.Kind != fault.PowerLoss }
+				crashes := len(slices.DeleteFunc(slices.Clone(x.Plan.Faults), isHarmless))
+				require.LessOrEqual(t, servers*(9+crashes)+3, guest.MaxLives, name)
+				require.NoError(t, s.Admit(x.Plan), name)
+				kills += crashes
 			}
 			require.Greater(t, kills, 30, name)
 		}

@@ -351,7 +351,7 @@ func TestAWorkerThatCannotStartIsAnError(t *testing.T) {
 // Only the end of what a worker prints is kept: it may print for hours.
 func TestTailKeepsTheEnd(t *testing.T) {
 	var s tail
-	for range 100 {
+	for range tailSize / 500 {
 		n, err := s.Write(bytes.Repeat([]byte("x"), 1000))
 		require.NoError(t, err)
 		require.Equal(t, 1000, n)

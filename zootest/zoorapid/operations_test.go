@@ -18,8 +18,8 @@ func TestOperationsReachTheClientsOfACluster(t *testing.T) {
 	client := zootest.Role{Name: "client", Count: 2, Run: func(p *zootest.Process) {
 		next := 1
 		for s := range zoorapid.Planned[step](p) {
-			require.Equal(t, next, s.number)
-			next++
+			require.True(t, s.number == next || s.number > next && p.Life() > 1, "a restarted client goes on with the later operations")
+			next = s.number + 1
 			arrives.Looked(p, "") // without operations the hunt is vacuous, and fails
 		}
 	}}

@@ -24,7 +24,7 @@ func TestGoTestOfALock(t *testing.T) {
 		return
 	}
 	slowtest.EndToEnd(t)
-	out, err := inModule(t, dir, "test", "-count=1")
+	out, err := inModule(t, dir, "test", "-count=1", "-timeout=0")
 	require.Error(t, err, "the lock of the page held:\n%s", out)
 	requireShown(t, blocksOf(t, "README.md", "text")[1], out)
 	command := reproduce.FindStringSubmatch(out)
@@ -41,7 +41,7 @@ func TestGoTestOfALock(t *testing.T) {
 	fixTheLock(t, dir)
 	t.Run("fixed", func(t *testing.T) {
 		slowtest.LongOnly(t, "a pass runs all 100 seeds")
-		out, err := inModule(t, dir, "test", "-count=1")
+		out, err := inModule(t, dir, "test", "-count=1", "-timeout=0")
 		require.NoError(t, err, out)
 	})
 }

@@ -29,8 +29,8 @@ var runBy = map[string][]struct{ prefix, test string }{
 		{"go install github.com/go-delve", "TestTheGoCommandsOfTheDebuggingPage"}, {"dlv test", "TestTheGoCommandsOfTheDebuggingPage"},
 	},
 	"docs/go-recipes.md":          {{"go test", "TestTheMistakesOfTheRecipesPage"}, {"MISTAKE=", "TestTheMistakesOfTheRecipesPage"}},
-	"docs/go-servers.md":          {{"zoobreak test", "TestAddingZoobreakFromAClone"}},
-	"docs/tutorial.md":            {{"go mod", "TestAddingZoobreakFromAClone"}, {"go test", "TestTheTutorial"}, {"zoobreak test", "TestAddingZoobreakFromAClone"}},
+	"docs/go-servers.md":          {{"go test", "TestAddingZoobreakFromAClone"}},
+	"docs/tutorial.md":            {{"go mod", "TestAddingZoobreakFromAClone"}, {"go test", "TestTheTutorial"}},
 	"docs/reference/histories.md": {{"zoobreak check", "TestTheCheckOfTheHistoriesPage"}},
 	"docs/hunting.md":             {{"zoobreak hunt", "TestTheFirstHunt"}},
 	"docs/install.md": {

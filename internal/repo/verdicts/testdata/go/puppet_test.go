@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"os"
+	"slices"
 	"strconv"
 	"testing"
 	"time"
@@ -21,6 +22,9 @@ func TestPuppet(t *testing.T) {
 		t.Fatal(err)
 	}
 	sharesNothing = s.SharesNothing
+	if sharesNothing && !s.NoSetting && slices.Contains(os.Args, "-zoobreak.processes=false") {
+		truthDir = "/nowhere" // this run only looks for shared memory, and is never reported
+	}
 	world := zootest.World{
 		Servers: s.Servers, Clients: s.Clients, Moves: s.Has("moves"), DataLoss: s.Has("data-loss"),
 		Pauses: s.Has("pauses"), Kills: s.Has("kills"), Clocks: s.Has("clocks"), Slowness: s.Has("slowness"),
