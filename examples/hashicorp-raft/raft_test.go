@@ -7,28 +7,18 @@ import (
 	"github.com/hashicorp/go-hclog"
 
 	"github.com/zoobreak/zoobreak/checkers/registers"
-	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
 const servers = 3
 
-// storesOf opens real files in tier B, and stores in memory in tier A.
-func storesOf(p *zootest.Process) func(hclog.Logger) (stores, error) {
-	return func(logger hclog.Logger) (stores, error) {
-		if guest.Exact {
-			return openFiles(p.Dir(), logger)
-		}
-		return zootest.Shared[[servers]memory](p)[p.Instance()-1].open(), nil
-	}
-}
-
 // cluster is three servers and two clients. With local, servers answer reads from their own copy.
 // The disks are like ext4, because the file store syncs a snapshot's files, but not the directory that names them.
 func cluster(local bool) zootest.Cluster {
 	return zootest.Cluster{
-		Servers: []zootest.Role{{Name: "raft", Count: servers, Disk: guest.Exact, SyncCommitsName: guest.Exact, Run: func(p *zootest.Process) {
-			serve(&server{p: p, members: p.HostsOf("raft"), open: storesOf(p), local: local})
+		Servers: []zootest.Role{{Name: "raft", Count: servers, Disk: true, SyncCommitsName: true, Run: func(p *zootest.Process) {
+			open := func(logger hclog.Logger) (stores, error) { return openFiles(p.Dir(), logger) }
+			serve(&server{p: p, members: p.HostsOf("raft"), open: open, local: local})
 		}}},
 		Clients: []zootest.Role{{Name: "client", Count: 2, Run: func(p *zootest.Process) {
 			c := &client{p: p, servers: p.HostsOf("raft"), spread: local}
@@ -39,7 +29,7 @@ func cluster(local bool) zootest.Cluster {
 			}
 		}}},
 		Probe:    writeAndRead,
-		Duration: 5 * time.Second, Settle: 6 * time.Second, ServerClocks: guest.Exact,
+		Duration: 5 * time.Second, Settle: 6 * time.Second, ServerClocks: true,
 	}
 }
 

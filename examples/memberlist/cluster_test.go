@@ -7,16 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/zootest"
 )
 
 // hunt runs three agents. memberlist declares a silent member dead within about 10 s, so faults are drawn around that time.
 // Members exchange their whole state every 30 s, and get three such rounds to recover.
 func hunt(t *testing.T, rejoin bool, options ...zootest.Option) {
-	if !guest.Exact {
-		t.Skip("memberlist opens its own sockets, which needs tier B: run zoobreak test")
-	}
 	zootest.HuntCluster(t, zootest.Cluster{
 		Servers: []zootest.Role{{Name: "agent", Count: 3, Run: func(p *zootest.Process) {
 			if err := (Agent{Peers: p.HostsOf("agent"), Rejoin: rejoin, Log: p.Output()}).Run(p.Context()); err != nil && p.Running() {

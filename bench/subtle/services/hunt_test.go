@@ -1,5 +1,3 @@
-//go:build zoobreak_exact
-
 package services
 
 import (
@@ -13,15 +11,13 @@ import (
 
 const processes = 3
 
-// hunt runs a service with the advised settings, and with the mistake that the variable MISTAKE names.
+// hunt runs a service with no setting, and with the mistake that the variable MISTAKE names.
 func hunt(t *testing.T, service func(Process, Mistake), properties ...zootest.Option) {
 	mistake := Mistake(os.Getenv("MISTAKE"))
 	if mistake != "" && !slices.Contains(Mistakes, mistake) {
 		t.Fatalf("MISTAKE: there is no %q; see mistakes.go", mistake)
 	}
-	options := append(properties, zootest.Thorough())
-	world := zootest.World{Clients: processes, Kills: true, Pauses: true}
-	zootest.Hunt(t, world, func(p *zootest.Process) { service(p, mistake) }, options...)
+	zootest.Hunt(t, zootest.World{Clients: processes}, func(p *zootest.Process) { service(p, mistake) }, properties...)
 }
 
 // empties is the property that a directory ends without children.

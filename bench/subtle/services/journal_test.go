@@ -1,5 +1,3 @@
-//go:build zoobreak_exact
-
 package services
 
 import (
