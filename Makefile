@@ -123,10 +123,10 @@ bin/lint:
 changed:
 	$(QUICK) scripts/check-changed.sh $(BASE)
 
-# make java and make tier-b run the tests that this skips.
+# make java and make tier-b run the tests that this skips, and make long has bench/subtle.
 test: bin/zoobreak bin/suite
 	$(QUICK) $(SUITE) -p $(JOBS) -timeout=120m -skip="^TestMaven|$(call any_of,$(REBUILD_TESTS))" $(FIRST) ./...
-	for module in $(TOOLS); do (cd $$module && $(SHORT_SEEDS) $(QUICK) $(SUITE) ./...) || exit 1; done
+	for module in $(TOOLS); do (cd $$module && $(SHORT_SEEDS) $(QUICK) $(SUITE) $$(go list ./... | grep -v /subtle/)) || exit 1; done
 
 check: bin/lint
 	@unformatted=$$(gofmt -l .) || exit 1; if [ -n "$$unformatted" ]; then echo "not gofmt-clean: run gofmt -w on"; echo "$$unformatted"; exit 1; fi
@@ -175,6 +175,8 @@ zk-suite: bin/zoobreak
 		$(QUICK) go test -count=1 -timeout=20m -v github.com/go-zookeeper/zk
 
 # The race detector changes timing and memory layout, so doctor sees a run that depends on either.
+# Its hunts stay on the stock runtime, which saves a third build of the module.
+race: export ZOOBREAK_TIER = A
 race: bin/zoobreak bin/suite
 	$(QUICK) $(SUITE) -race $(RACE_GCFLAGS) -short -p $(JOBS) -timeout=30m $(filter-out $(RACE_IN_PART) $(RACE_IN_PART:=/...),$(RACE_PACKAGES))
 	$(QUICK) $(SUITE) -race $(RACE_GCFLAGS) -short -timeout=30m -run="$(call any_of,$(addprefix Test,$(RACE_TESTS)))" $(RACE_IN_PART)

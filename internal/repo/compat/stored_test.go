@@ -130,6 +130,9 @@ func TestProgramWrittenAgainstTheReleasePasses(t *testing.T) { forEachRelease(t,
 
 // programPasses runs the sample's own command, which also replays its saved plans.
 func programPasses(t *testing.T, r *release) {
+	if i := slices.Index(releases, r); i > 0 && i < len(releases)-2 {
+		longOnly(t, "each release adds two builds and several hunts")
+	}
 	dir := r.copyOfSample(t, "program")
 	if r.pytest {
 		pytestPasses(t, r, dir)
