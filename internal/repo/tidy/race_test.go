@@ -19,6 +19,7 @@ var unraced = map[string]string{
 	"bench/recipes":                                 "it runs one command at a time",
 	"bench/recipes/services":                        "it is the input of a benchmark",
 	"bench/reported":                                "it starts no goroutine",
+	"sim/exact/layer":                               "only the deterministic runtime calls it from several goroutines",
 	"bench/subtle/services":                         "it is the input of a benchmark",
 	"bench/zookeeper":                               "its tests are about arithmetic",
 	"docs/course/exercises":                         "its tests run it in other builds",
