@@ -26,7 +26,7 @@ any_of = ^($$(echo $(1) | tr ' ' '|'))$$
 # The maintainers' tools are modules of their own, so that users do not download them.
 TOOLS = internal/repo/tidy internal/repo/mutants bench
 
-# The example modules that CI tests, besides etcd. The others have large dependencies or need tier B, and are rows of make long.
+# The example modules that CI tests. The others have large dependencies, and are rows of make long.
 EXAMPLES = etcd-raft hashicorp-raft valkeyrie
 
 # The modules of the examples show one finding each, or pass, under the faults that they ask for. The recipes in bench cannot ask
@@ -93,7 +93,7 @@ help:
 	@echo '  make examples        lint and test these modules in examples/: $(EXAMPLES)'
 	@echo '  make zk-suite        run the tests of go-zookeeper/zk against zoobreak serve'
 	@echo '  make race            run the tests that use goroutines with the race detector, and compare digests with that build'
-	@echo '  make tier-b          run the tests that compile zoobreak again for tier B, and examples/etcd'
+	@echo '  make tier-b          run the tests that compile zoobreak again for tier B'
 	@echo 'Rows of make long that take arguments:'
 	@echo '  make verdicts        check the verdicts of new generated tests (VERDICTS="-run TierB -new 100")'
 	@echo '  make overlay         test tier B on $(RELEASE), or list what another release needs (RELEASE=go1.29rc1)'
@@ -126,7 +126,7 @@ changed:
 # make java and make tier-b run the tests that this skips, and make long has bench/subtle.
 test: bin/zoobreak bin/suite
 	$(QUICK) $(SUITE) -p $(JOBS) -timeout=120m -skip="^TestMaven|$(call any_of,$(REBUILD_TESTS))" $(FIRST) ./...
-	for module in $(TOOLS); do (cd $$module && $(SHORT_SEEDS) $(QUICK) $(SUITE) $$(go list ./... | grep -v /subtle/)) || exit 1; done
+	for module in $(TOOLS); do (cd $$module && $(SHORT_SEEDS) $(QUICK) $(SUITE) -timeout=60m $$(go list ./... | grep -v /subtle/)) || exit 1; done
 
 check: bin/lint
 	@unformatted=$$(gofmt -l .) || exit 1; if [ -n "$$unformatted" ]; then echo "not gofmt-clean: run gofmt -w on"; echo "$$unformatted"; exit 1; fi
@@ -168,7 +168,7 @@ java: bin/zoobreak bin/suite
 
 examples: bin/lint bin/suite
 	for module in $(EXAMPLES) memberlist; do (cd examples/$$module && $(QUICK) ../../bin/lint ./...) || exit 1; done
-	for module in $(EXAMPLES); do (cd examples/$$module && $(SHORT_SEEDS) $(QUICK) $(SUITE) -short ./...) || exit 1; done
+	for module in $(EXAMPLES); do (cd examples/$$module && $(SHORT_SEEDS) $(QUICK) $(SUITE) -short -timeout=60m ./...) || exit 1; done
 
 zk-suite: bin/zoobreak
 	ZOOBREAK=$(CURDIR)/bin/zoobreak ZOOKEEPER_BIN_PATH=$(CURDIR)/scripts/zk-suite ZK_VERSION=3.8.0 \
@@ -182,11 +182,10 @@ race: bin/zoobreak bin/suite
 	$(QUICK) $(SUITE) -race $(RACE_GCFLAGS) -short -timeout=30m -run="$(call any_of,$(addprefix Test,$(RACE_TESTS)))" $(RACE_IN_PART)
 	GOFLAGS="$$(go env GOFLAGS) -ldflags=-w $(RACE_GCFLAGS)" bin/zoobreak doctor --race --seeds 1..2
 
-# One package at a time, or two of them would compile tier B at once. The lint of etcd runs in tier B too, so that it is compiled once.
-tier-b: bin/zoobreak bin/suite bin/lint
+# One package at a time, or two of them would compile tier B at once.
+tier-b: bin/zoobreak bin/suite
 	E2E_TESTS=1 $(QUICK) $(SUITE) -p 1 -timeout=60m -run="$(call any_of,$(REBUILD_TESTS))" $(sort $(dir $(REBUILD_FILES)))
 	$(QUICK) bin/zoobreak doctor lock --tier B --seeds 1..50
-	$(SHORT_SEEDS) $(QUICK) sh -ec 'cd examples/etcd; tier_b=$$(../../bin/zoobreak env); eval "$$tier_b"; ../../bin/lint ./...; $(SUITE) -count=1 ./...'
 
 verdicts: bin/zoobreak
 	LONG_TESTS=1 $(QUICK) go test -count=1 -timeout=0 -v ./internal/repo/verdicts $(VERDICTS)

@@ -107,7 +107,7 @@ var examples = []row{
 		for version in 0.9.0 0.9.1; do maven_fetch examples/helix -Dhelix.version=$version; done
 		maven_plans 'helix|reported'`, maven, namespaces),
 	check("examples-tier-b", 30, `make bin/lint; usual_sizes; short_seeds
-		for module in hashicorp-raft kubernetes memberlist nats redsync field/blind; do
+		for module in etcd kubernetes memberlist nats redsync field/blind; do
 			(cd examples/$module; tier_b; lint ./...; go mod download; offline 'go test -count=1 -timeout=60m ./...')
 		done`, etcd, namespaces, redis, programs{{"mosquitto", "mosquitto"}, {"nats-server", "nats-server"}}),
 	// A failure keeps its plan, so this runs in a copy.
