@@ -148,7 +148,7 @@ func goBlock(t *testing.T, text, marker string) string {
 }
 
 var (
-	finding   = regexp.MustCompile(`lock_test\.go:\d+: [^\n]*, rule (ME-(?:effect|belief) \[limitation\]|program-stuck \[bug\].*LockWithData)`)
+	finding   = regexp.MustCompile(`lock_test\.go:\d+: [^\n]*, rule (ME-effect \[bug\]|ME-(?:effect|belief) \[limitation\]|program-stuck \[bug\].*LockWithData)`)
 	reproduce = regexp.MustCompile(`To reproduce:  go test .*-run '(\S+)' \S+ -zoobreak\.plan=(\S+)`)
 )
 
