@@ -30,7 +30,8 @@ func (x *plannedSeed) addSecondForm(runs []judgedRun, decidedAfter int) ([]judge
 	}
 	second := x.begin(x.inSecondForm())
 	more, moreDecidedAfter := second.judgeAll()
-	if x.err = second.err; len(more) == 0 {
+	x.err = second.err
+	if len(more) == 0 {
 		return runs, decidedAfter
 	}
 	for i := range second.observed {

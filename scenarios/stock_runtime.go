@@ -32,7 +32,8 @@ func LeaveOutControl(s *Scenario) (lost Uncontrolled) {
 	}
 	if s.assumesControl && !kind.servers.Controlled() {
 		kinds := withoutKinds(s.Faults.Kinds, processFaults)
-		if lost.Servers = len(kinds) < len(s.Faults.Kinds); lost.Servers && len(kinds) == 0 {
+		lost.Servers = len(kinds) < len(s.Faults.Kinds)
+		if lost.Servers && len(kinds) == 0 {
 			kinds = []fault.Kind{fault.Isolate}
 		}
 		s.Faults.Kinds, s.Faults.Points = kinds, nil

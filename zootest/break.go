@@ -22,7 +22,7 @@ import (
 )
 
 // stopBefore runs a plan up to an event, and stops there: in the debugger that this process has, or else with the stacks of all
-// programs. Virtual time stands still for as long as somebody looks.
+// programs. Virtual time does not advance while the run is stopped.
 func (h *goTest) stopBefore(event string) {
 	h.t.Helper()
 	n, err := strconv.ParseUint(event, 10, 64)

@@ -71,7 +71,8 @@ func runtimeFor(t *testing.T) workerRuntime {
 	if errors.Is(err, context.DeadlineExceeded) {
 		t.Fatalf("zootest: no verdict: the -timeout of %v has ended the build of the deterministic runtime; the next go test continues it", timeout())
 	}
-	if built.runtime = (&workerRuntime{copy: file}); err != nil {
+	built.runtime = &workerRuntime{copy: file}
+	if err != nil {
 		built.runtime = &workerRuntime{noCopy: err}
 	}
 	return *built.runtime

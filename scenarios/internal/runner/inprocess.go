@@ -82,7 +82,8 @@ func openBubble(w *world) guestRuntime {
 func (r bubbleRuntime) Add(spec guest.Spec, role resolved.Role) deployment.Guest {
 	g := &inProcessGuest{w: r.w, role: role, server: spec.Supervisor != nil, ops: r.ops}
 	rules := r.w.plan.Rules
-	if spec.OwnFiles = !rules.GuestsUseRealFiles; spec.Index > 0 && role.Kind.Controlled && !rules.ExitsEndTheWorker {
+	spec.OwnFiles = !rules.GuestsUseRealFiles
+	if spec.Index > 0 && role.Kind.Controlled && !rules.ExitsEndTheWorker {
 		exited := r.w.deployment.SuperviseGoClient(spec.Index)
 		spec.Exits = func(x guest.Exit) { exited(x, g.startedAt, g.process.End) }
 	}
@@ -117,7 +118,8 @@ type inProcessGuest struct {
 }
 
 func (g *inProcessGuest) Start(ops []workloads.Op) {
-	if g.startedAt = g.w.now(); g.started {
+	g.startedAt = g.w.now()
+	if g.started {
 		g.process = g.process.Next()
 	}
 	if client := g.process.Index(); 1 <= client && client <= len(g.ops) {

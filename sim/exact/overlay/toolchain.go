@@ -53,7 +53,8 @@ func (m Machine) command(dir string, args ...string) *exec.Cmd {
 
 // withPWD keeps the go command from resolving the symbolic links of its directory, by which its cache knows the packages.
 func withPWD(c *exec.Cmd) *exec.Cmd {
-	if c.Env = slices.Clip(c.Env); filepath.IsAbs(c.Dir) {
+	c.Env = slices.Clip(c.Env)
+	if filepath.IsAbs(c.Dir) {
 		c.Env = append(c.Env, "PWD="+c.Dir)
 	}
 	return c

@@ -34,7 +34,8 @@ func (h *host) stopContainer() bool {
 		return g.signalKept == NotKept
 	case isShell:
 		g.signalKept = KeptByShell // until it sends a signal
-		if h.hasAskedShell = !isRestart; h.hasAskedShell {
+		h.hasAskedShell = !isRestart
+		if h.hasAskedShell {
 			g.kernel.At(g.kernel.Now().Add(g.GracePeriod()), g.actor, sendTerminate, 0)
 		}
 	}

@@ -47,7 +47,8 @@ func (g *graph) claim(root *object) (all []*object) {
 		if o == nil {
 			return
 		}
-		if g.reachesTest = g.reachesTest || g.tests[o]; !g.taken[o] {
+		g.reachesTest = g.reachesTest || g.tests[o]
+		if !g.taken[o] {
 			g.taken[o], all = true, append(all, o)
 		}
 	}

@@ -64,7 +64,8 @@ func (e *Errors) Read(text string, isError bool, incarnation int, at clock.Insta
 	if incarnation != e.incarnation {
 		e.incarnation, e.count, e.recent, e.inGoStack = incarnation, 0, nil, false
 	}
-	if e.inGoStack = goStackHeader.MatchString(text) || e.inGoStack && goStackLine.MatchString(text); e.inGoStack {
+	e.inGoStack = goStackHeader.MatchString(text) || e.inGoStack && goStackLine.MatchString(text)
+	if e.inGoStack {
 		return
 	}
 	// Frames of stacks and fields of dumped objects are indented. So is the message of an exception in C++.
