@@ -14,8 +14,9 @@ import (
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 )
 
-// placeOfFailure matches the line and the rule of a report, as the pages show them.
-var placeOfFailure = regexp.MustCompile(`\w+\.go:\d+: [A-Z][^,]*, rule \S+ \[\w+\]`)
+// placeOfFailure matches the line and the rule of a report, as the pages show them. It leaves out the class: a page shows
+// the most harmful finding of a whole hunt, and these hunts stop at their first.
+var placeOfFailure = regexp.MustCompile(`\w+\.go:\d+: [A-Z][^,]*, rule \S+`)
 
 // requireFailsAndPassesAsProcesses hunts the test of a module, until it fails where a page shows. After the fix it must pass.
 func requireFailsAndPassesAsProcesses(t *testing.T, dir, shown string, fix func()) {
