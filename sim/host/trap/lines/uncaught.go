@@ -46,7 +46,7 @@ func (w *LastWords) lines(now clock.Instant) []string {
 	for _, p := range w.writes {
 		b.WriteString(p.text)
 	}
-	return strings.FieldsFunc(b.String(), func(r rune) bool { return r == '\n' || r == '\r' })
+	return strings.FieldsFunc(escapes.ReplaceAllLiteralString(b.String(), ""), func(r rune) bool { return r == '\n' || r == '\r' })
 }
 
 // UncaughtInMain begins the JVM's report about its main thread. After SIGTERM its exit code does not show that failure.

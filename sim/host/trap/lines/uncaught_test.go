@@ -16,6 +16,7 @@ func TestTheExceptionThatEndsAThread(t *testing.T) {
 		"  File \"/usr/lib/python3/db.py\", line 9, in get\n"
 	for _, c := range []struct{ output, exception, place, message string }{
 		{"Exception in thread Thread-1 (poll):\n" + traceback + "OSError: down\n", "OSError", "a.py:poll", "OSError: down"},
+		{"Exception in thread Thread-1 (poll):\n" + traceback + "\x1b[1;35mOSError\x1b[0m: \x1b[35mred\x1b[0m\n", "OSError", "a.py:poll", "OSError: red"},
 		{"Exception in thread \"pool-1\" a.Down: db\n\tat db.C.get(C.java:9)\n\tat a.B.poll(B.java:3)\n" +
 			"\tat java.base/java.lang.Thread.run(Thread.java:1)\n", "a.Down", "a.B.poll", "a.Down: db"},
 		{"#<Thread:0x1 a.rb:1 run> terminated with exception (report_on_exception is true):\na.rb:2:in `poll': down (IOError)\n",
