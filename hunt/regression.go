@@ -229,7 +229,7 @@ func (g *regression) conclude(c *checked, lost []string, standIn bool) {
 		c.Says += "; no neighbor was run, so this shows little"
 	}
 	if c.Evidence != nil && c.Evidence.Weak {
-		c.Says += g.suggestHunt()
+		c.Says += g.suggestHunt(c.Exact)
 	}
 	if c.State == Drifted && g.hasDrifted(o, lost) && o.Verdict != outcome.Unknown { // callers of Replay see only the run
 		o.Verdict, o.Reason = outcome.Unknown, "the plan has drifted, and tests nothing: "+c.Says

@@ -54,7 +54,8 @@ func (g *regression) search(c *checked, lost []string) (set *neighbors.Set, err 
 		return tried, nil
 	}
 	set = g.neighbors(unfiredIn(c.Exact))
-	c.Evidence, err = set.Search(neighbors.Runner{Run: run, Progress: g.Progress, Weak: g.announceWeakness}, g.Effort)
+	weak := func(reason string) { g.announceWeakness(reason, c.Exact) }
+	c.Evidence, err = set.Search(neighbors.Runner{Run: run, Progress: g.Progress, Weak: weak}, g.Effort)
 	c.Asides = seen.mayBeBugs(c.Exact)
 	if err == nil && c.Evidence.Recurs() {
 		c.Note = "the plan itself passes, but " + c.Evidence.String() + "; the one that fails is shown instead"
@@ -65,18 +66,18 @@ func (g *regression) search(c *checked, lost []string) (set *neighbors.Set, err 
 	return set, err
 }
 
-func (g *regression) announceWeakness(reason string) {
+func (g *regression) announceWeakness(reason string, out *outcome.Outcome) {
 	if g.Notice != nil {
-		g.Notice("the plan has passed this time; its neighbors can show little, because " + reason + g.suggestHunt())
+		g.Notice("the plan has passed this time; its neighbors can show little, because " + reason + g.suggestHunt(out))
 	}
 }
 
-// suggestHunt returns the end of a sentence about weak evidence.
-func (g *regression) suggestHunt() string {
+// suggestHunt returns the end of a sentence about weak evidence. Only a run shows which of the command's arguments are logins.
+func (g *regression) suggestHunt(out *outcome.Outcome) string {
 	if g.Hunt == "" {
 		return ""
 	}
-	return "; a hunt shows more: " + g.Hunt
+	return "; a hunt shows more: " + scenarios.Secrets(g.Scenario, out).Mask().Text(g.Hunt)
 }
 
 func (g *regression) neighbors(unfired []string) *neighbors.Set {
