@@ -46,6 +46,19 @@ func ParseVersion(text string) (Version, error) {
 	return Version(releases[len(releases)-1]), nil
 }
 
+// DescribeUnknown returns a sentence if the text names a later patch release than ParseVersion knows, and otherwise "".
+func DescribeUnknown(text string) string {
+	match := versionForm.FindStringSubmatch(text)
+	if match == nil {
+		return ""
+	}
+	releases := behaviors.Series[match[1]]
+	if patch, err := strconv.Atoi(match[2]); err != nil || patch < len(releases) || releases == nil {
+		return ""
+	}
+	return fmt.Sprintf("ZooKeeper %s is newer than this release of zoobreak knows, so the servers behave like %s", text, releases[len(releases)-1])
+}
+
 // IsLegacy reports whether v is one of the values that only stored plans and histories keep unresolved.
 func (v Version) IsLegacy() bool {
 	return v == "" || v == Version38 || v == Version39 || v == Version310

@@ -38,3 +38,10 @@ func TestStoredVersionsKeepTheirBehaviors(t *testing.T) {
 		require.Equal(t, answersChecks, r.Op.Known(), text)
 	}
 }
+
+func TestOnlyALaterPatchReleaseIsUnknown(t *testing.T) {
+	require.Contains(t, wire.DescribeUnknown("3.9.40"), "behave like 3.9.7")
+	for _, known := range []string{"", "3.9", "3.9.7", "3.8.0", "3.10.0", "4.0.1"} {
+		require.Empty(t, wire.DescribeUnknown(known), known)
+	}
+}

@@ -139,6 +139,7 @@ func (b blueprint) withOptions(t *testing.T, s *scenarios.Scenario) *goTest {
 
 func (h *goTest) apply(x settings.Resolved) error {
 	h.faultsOffByFlag = x.NoFaults && !h.settings.NoFaults && x.Origin("no-faults").Source.IsShared()
+	x.Warnings = slices.Concat(h.scenario.Settings.Warnings, x.Warnings) // the first are about the fields of World
 	h.settings = x
 	if x.NoFaults {
 		h.kinds = nil

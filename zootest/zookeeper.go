@@ -27,6 +27,7 @@ func (w World) setUpZooKeeper(t *testing.T, s *scenarios.Scenario) error {
 	}
 	if version != "" {
 		s.UseZooKeeper(version)
+		s.Settings.Warnings = append(s.Settings.Warnings, settings.NoteUnknownRelease(w.ZooKeeper)...)
 	}
 	if w.Import == "" {
 		if w.ImportLog != "" {

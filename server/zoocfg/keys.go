@@ -206,6 +206,9 @@ func version(b *builder, s Setting) (err error) {
 	if b.cfg.Version, err = wire.ParseVersion(s.Value); err != nil {
 		return s.wrong("%v", err)
 	}
+	if note := wire.DescribeUnknown(s.Value); note != "" {
+		b.warn(s, note)
+	}
 	return nil
 }
 
