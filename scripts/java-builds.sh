@@ -12,7 +12,7 @@
 #   ARTIFACT_VERSIONS  other versions for the POMs, such as 'maven-surefire-plugin=3.6.0 zookeeper=3.8.4'
 set -euo pipefail
 
-rows=('gradle 8 5.13.4' 'maven 25 5.13.4' 'kotlin 17 6.0.1' 'spring 25 managed' 'jupiter 17 6.1.3' 'junit4 17 4.13.2' 'testng 17 7.13.0')
+rows=('gradle 8 5.13.4' 'gradle 25 6.1.3' 'maven 25 5.13.4' 'kotlin 17 6.0.1' 'spring 25 managed' 'jupiter 17 6.1.3' 'junit4 17 4.13.2' 'testng 17 7.13.0')
 [ -z "${ROW:-}" ] || rows=("$ROW")
 root=$(cd "$(dirname "$0")/.." && pwd)
 export GRADLE_OPTS=-Dorg.gradle.daemon=false

@@ -8,5 +8,5 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${framework.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.github.zoobreak</groupId><artifactId>zoobreak</artifactId><version>0.1.0-SNAPSHOT</version><scope>test</scope></dependency>
   </dependencies>
-  <build><plugins><plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.3</version></plugin></plugins></build>
+  <build><plugins><plugin><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin></plugins></build>
 </project>

@@ -4,7 +4,7 @@
   <properties><maven.compiler.release>17</maven.compiler.release><project.build.sourceEncoding>UTF-8</project.build.sourceEncoding></properties>
   <dependencies>
     <dependency><groupId>org.apache.curator</groupId><artifactId>curator-framework</artifactId><version>5.9.0</version></dependency>
-    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.9.5</version></dependency>
+    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.10.0</version></dependency>
     <dependency><groupId>com.github.zoobreak</groupId><artifactId>zoobreak</artifactId><version>0.1.0-SNAPSHOT</version><scope>test</scope></dependency>
   </dependencies>
   <build><plugins><plugin><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version></plugin></plugins></build>
