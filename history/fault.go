@@ -34,6 +34,7 @@ type Fault struct {
 	Bandwidth int           `json:"bandwidth,omitempty"`
 	Stage     string        `json:"stage,omitempty"`
 	Side      string        `json:"side,omitempty"`
+	Surge     bool          `json:"surge,omitempty"`
 }
 
 // Target selects hosts as a plan does. Fact.Hosts has the hosts that were selected.

@@ -23,7 +23,7 @@ func (f *Found) FindCause(pool *worker.Pool) { f.explain(runnerOf(context.Backgr
 // explanations complete a finding, in this order. Each makes the runs that it needs.
 var explanations = []func(*Found, *lab.Runner){
 	(*Found).findCallSites, (*Found).recoverHistory, (*Found).compareOutput, (*Found).confirmCause, (*Found).confirmLostReply,
-	(*Found).compareVersions,
+	(*Found).compareVersions, (*Found).compareOverlap,
 }
 
 func (f *Found) explain(r *lab.Runner) {

@@ -42,6 +42,22 @@ func (f *Found) compareVersions(r *lab.Runner) {
 	}
 }
 
+// compareOverlap says first among the notes that a finding needs a surge, if it does.
+func (f *Found) compareOverlap(r *lab.Runner) {
+	if f.Scenario == nil || !f.Plan.HasSurge() {
+		return
+	}
+	out, err := r.Outcome(f.profile().Trial(trial.OneVersion, f.Plan.WithoutSurge(), 0))
+	if err != nil {
+		return
+	}
+	note := "The failure needs the overlap: a deploy starts the new instance on a new host, beside the old one. If yours never do, set without=surge."
+	if _, found := out.Find(f.Finding.Signature); found {
+		note = "The failure does not need the overlap: the plan also shows it if each instance ends before the next starts."
+	}
+	f.Notes = append([]string{note}, f.Notes...)
+}
+
 // warnOfUntestedUpgrades leaves a scenario without a verdict if over half of its deploys have ended in a bug of the previous
 // version, or have no verdict themselves, as when that version does not start.
 func (s *Summary) warnOfUntestedUpgrades() {

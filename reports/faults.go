@@ -55,6 +55,13 @@ var effects = map[string]string{
 	"quietend":    "a request of WHO is delayed, and the other clients are stopped",
 }
 
+// surges replace the effects of the graceful restarts that start the next instance first.
+var surges = map[string]string{
+	"graceful": "a new instance starts beside WHO, which is then told to stop",
+	"upgrade":  "an instance of the new version starts beside WHO, which is then told to stop",
+	"rollback": "an instance of the previous version starts beside WHO, which is then told to stop",
+}
+
 // faultText says what a fault does to whom, followed by its kind, which zoobreak explain takes. Hit may be nil.
 func (w wording) faultText(f *history.Fault, hit *history.Hosts) string {
 	if action, ok := strings.CutPrefix(f.Kind, history.ActionPrefix); ok {
@@ -70,6 +77,9 @@ func (w wording) faultText(f *history.Fault, hit *history.Hosts) string {
 		} else if len(hosts) > 1 {
 			who = "each of " + who
 		}
+	}
+	if f.Surge {
+		return strings.ReplaceAll(surges[f.Kind], "WHO", who) + " (" + f.Kind + " with surge)"
 	}
 	if f.Is("stall") && f.Stage == "goroutine" {
 		if w.processes {

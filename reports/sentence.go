@@ -242,6 +242,8 @@ func factText(f *history.Fact, owner sessionOwners) string {
 		return noted("stops", string(f.Cause))
 	case history.VersionStarted:
 		return "begins to run its version"
+	case factkind.Retired:
+		return "is removed, because its new instance has taken over"
 	case history.ClientDone:
 		return "finishes its program"
 	case history.Ready:

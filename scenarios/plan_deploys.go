@@ -70,6 +70,7 @@ func (d *draft) deployedRoles() (all []patterns.Deployed) {
 		for _, r := range roles {
 			if r.Command != nil && admits(r) {
 				role := patterns.Deployed{HasPrevious: r.Command.Previous != nil, HasKills: hasKills && s.System.IsTarget(r.Name)}
+				role.Surges = func(isDialed bool) bool { return s.surges(r, isDialed) }
 				for i := range r.Count {
 					role.Processes = append(role.Processes, who(first+i))
 				}
@@ -109,6 +110,9 @@ func (b *binding) admitGraceful(c fault.Clause) error {
 	}
 	if c.Kind.IsGraceful() && role.Command == nil {
 		return fmt.Errorf("%s: that needs a real process", c)
+	}
+	if c.Surge && !s.canSurge(role) {
+		return fmt.Errorf("%s: a surge needs a role of a scenario file that keeps running, and whose disk and volumes begin empty", c)
 	}
 	return nil
 }

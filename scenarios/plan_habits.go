@@ -56,6 +56,11 @@ func (b *binding) clientRoles() habits.Roles {
 		role, _ := roleOf(b.scenario.Roles, client)
 		roles[client] = role.Name
 	}
+	for _, next := range b.successors() {
+		if next.Number > 0 {
+			roles[next.Number] = next.Role
+		}
+	}
 	return roles
 }
 

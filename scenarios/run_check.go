@@ -35,7 +35,7 @@ func (set *CheckerSet) check(log *history.Log, out *outcome.Outcome) judge.Run {
 		out.Checks = append(out.Checks, set.withoutUnused(checks, log)...)
 	}
 	if log.End.Complete() && set.scenario.HasGuests() {
-		run.Suspects = silence.Suspects(log, set.scenario.properties(), out.Checks)
+		run.Suspects = silence.Suspects(log, set.properties(), out.Checks)
 	}
 	for _, c := range set.always {
 		out.Checks = append(out.Checks, c.Check(log))

@@ -50,7 +50,7 @@ func (b *binding) checkers() *CheckerSet {
 	s, p := b.scenario, b.plan
 	service, set := s.service(), &CheckerSet{binding: b}
 	set.own = slices.Clone(s.Checkers)
-	for _, c := range slices.Concat(service.Checkers, b.progressCheckers(), s.propertyCheckers(), b.guestCheckers(), b.replicaCheckers()) {
+	for _, c := range slices.Concat(service.Checkers, b.progressCheckers(), b.propertyCheckers(), b.guestCheckers(), b.replicaCheckers()) {
 		if runchecks.Named(set.own, c.Name()) == nil {
 			set.service = append(set.service, c)
 		}
@@ -141,6 +141,11 @@ func (b *binding) replicaCheckers() []checkers.Checker {
 			roles[server] = role.Name
 		}
 	}
+	for _, next := range b.successors() {
+		if next.Number < 0 {
+			roles[-next.Number] = next.Role
+		}
+	}
 	// A server may count terms for each shard, or declare a number that is no term.
 	return []checkers.Checker{optional.Checker{Checker: runchecks.OneLeaderPerTerm(roles)}, runchecks.StatesAgree(roles)}
 }
@@ -157,6 +162,9 @@ func (b *binding) signatureRoles() runchecks.Roles {
 	for server := 1; p.GuestServers && server <= p.Servers; server++ {
 		role, _ := roleOf(b.scenario.service().Roles, server)
 		roles[history.ServerAsClient(server)] = role.Name
+	}
+	for _, next := range b.successors() {
+		roles[next.Number] = next.Role
 	}
 	return roles
 }

@@ -31,12 +31,24 @@ func (b *binding) awaitedProperties() *properties.Set {
 	if !b.plan.PromisesProgress() {
 		return nil
 	}
-	set := b.scenario.properties()
+	set := b.properties()
 	return &set
 }
 
-func (s *Scenario) propertyCheckers() []checkers.Checker {
-	if set := s.properties(); s.HasGuests() || len(set.OfTree) > 0 {
+// properties are those of the scenario, which also know the instances that the plan's deploys add.
+func (b *binding) properties() properties.Set {
+	set := b.scenario.properties()
+	if set.Processes == nil {
+		return set
+	}
+	for _, next := range b.successors() {
+		set.Processes[next.Number] = properties.Process{Role: next.Role, Instance: next.Instance}
+	}
+	return set
+}
+
+func (b *binding) propertyCheckers() []checkers.Checker {
+	if set := b.properties(); b.scenario.HasGuests() || len(set.OfTree) > 0 {
 		return set.Checkers()
 	}
 	return nil

@@ -36,7 +36,7 @@ func (b *binding) forRunner(v *view.View) *resolved.Scenario {
 	r.Startup.ServersStartLate, r.Startup.EarlyRoles = b.startsServersLate(), p.EarlyRoles
 	r.Secrets, r.Arguments = s.secrets(), s.argumentTexts()
 	r.DelayedPackages, r.Roles = p.Packages, b.clientRoles()
-	r.Properties = b.awaitedProperties()
+	r.Properties, r.Successors = b.awaitedProperties(), b.successors()
 	r.AwaitsSilence = !b.rules.SilenceUnawaited && (!b.rules.WaitsOnlyIfStrict || p.StrictWaits || s.Settings.StrictWaits)
 	if r.GuestChecks.Converge > 0 && !p.GuestServers { // the test has chosen it for outages of seconds
 		r.GuestChecks.Converge += 2 * r.Backoff
@@ -270,5 +270,13 @@ func (b *binding) processes() *outcome.Processes {
 		}
 		return all
 	}
-	return &outcome.Processes{Service: service.Name, Servers: names(service.Roles, b.plan.Servers), Clients: names(s.Roles, b.plan.Clients)}
+	all := &outcome.Processes{Service: service.Name, Servers: names(service.Roles, b.plan.Servers), Clients: names(s.Roles, b.plan.Clients)}
+	for _, next := range b.successors() {
+		if next.Number < 0 {
+			all.Servers = append(all.Servers, next.Role)
+		} else {
+			all.Clients = append(all.Clients, next.Role)
+		}
+	}
+	return all
 }

@@ -23,13 +23,17 @@ type deploy struct {
 	steps      []*step // that have not begun, in order
 	restarting []*step
 	calmAt     clock.Instant // when the latest step was over, or 0
+	current    map[int]int   // the instance that has the place of a process of the plan, if a surge has replaced it
 }
 
 // step is one graceful restart.
 type step struct {
 	index  int          // in the ledger
-	clause fault.Clause // with the process that it has got by its Order
+	clause fault.Clause // with the process that it has got by its Order, or the instance that has replaced it
+	origin int          // the number that this process has in the plan
 	state  stepState
+
+	successor Successor // of a surge, once it has started
 
 	target  target
 	program Restartable
@@ -42,6 +46,7 @@ type stepState int
 
 const (
 	queued stepState = iota
+	overlapping
 	awaitingTrigger
 	triggered
 	stopping
@@ -57,7 +62,7 @@ func (w *World) Deploying() bool {
 func (w *World) armDeploy(clauses []fault.Clause) {
 	for i, c := range clauses {
 		if c.Kind.IsGraceful() {
-			w.deploy.steps = append(w.deploy.steps, &step{index: i, clause: c})
+			w.deploy.steps = append(w.deploy.steps, &step{index: i, clause: c, origin: c.Who.Process()})
 		}
 	}
 	if steps := w.deploy.steps; len(steps) > 0 {
@@ -85,6 +90,8 @@ func (w *World) advanceDeploy() {
 		switch {
 		case slices.ContainsFunc(d.restarting, func(other *step) bool { return other.clause.Who == s.clause.Who }):
 			return
+		case s.clause.Surge && s.successor == nil:
+			w.beginSurge(s)
 		case s.clause.Waits():
 			s.state, w.ledger[s.index].Seen = awaitingTrigger, 0
 			w.later(now.Add(triggerPatience), func() { w.triggerStep(s.index) })
@@ -124,15 +131,16 @@ func (w *World) triggerStep(index int) {
 func (w *World) beginStep() {
 	s := w.deploy.steps[0]
 	w.deploy.steps = w.deploy.steps[1:]
-	if w.listens(s.clause, w.Kernel.Now()) {
+	switch {
+	case s.successor != nil: // even after the faults, a role must not keep both instances
+		w.handOver(s)
+	case w.listens(s.clause, w.Kernel.Now()):
 		w.stopGracefully(s)
 	}
 }
 
 // process returns the number that the step's process has in the history.
-func (s *step) process() int {
-	return processOf(fault.End{Kind: s.clause.Who.Kind, Index: s.clause.Who.Index})
-}
+func (s *step) process() int { return s.clause.Who.Process() }
 
 // followOrder exchanges the process of the next step with that of a later one, as its Order says.
 func (w *World) followOrder(s *step) {
@@ -146,11 +154,17 @@ func (w *World) followOrder(s *step) {
 	}
 	switch leader := w.leaderAmong(steps); {
 	case leader != nil && order == fault.LeaderFirst:
-		s.clause.Who, leader.clause.Who = leader.clause.Who, s.clause.Who
+		s.exchange(leader)
 	case leader == s:
-		last := steps[len(steps)-1]
-		s.clause.Who, last.clause.Who = last.clause.Who, s.clause.Who
+		s.exchange(steps[len(steps)-1])
 	}
+}
+
+// exchange keeps Surge with its process, because that depends on the role.
+func (s *step) exchange(other *step) {
+	s.clause.Who, other.clause.Who = other.clause.Who, s.clause.Who
+	s.clause.Surge, other.clause.Surge = other.clause.Surge, s.clause.Surge
+	s.origin, other.origin = other.origin, s.origin
 }
 
 // leaderAmong returns the step whose process has last led or taken a lock, or nil.

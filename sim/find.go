@@ -15,7 +15,7 @@ type target struct {
 
 // find returns whom clause i selects now; ok is false if there is nobody.
 func (w *World) find(i int) (on []target, links []direction, ok bool) {
-	c := w.ledger[i].Clause
+	c := w.onCurrent(w.ledger[i].Clause)
 	switch c.Who.Kind {
 	case "link":
 		links, ok = w.linkOf(c)

@@ -25,7 +25,7 @@ type Restartable interface {
 	RecordStacks()
 	// SelectVersion decides what its later incarnations run.
 	SelectVersion(previous bool)
-	// IsUpgraded reports whether it runs its own version, after the previous one.
+	// IsUpgraded reports whether it runs its own version, in a run that has started on the previous one.
 	IsUpgraded() bool
 }
 
@@ -64,9 +64,7 @@ func (w *World) stopGracefully(s *step) {
 	if c.Kind != fault.Graceful {
 		s.program.SelectVersion(c.Kind == fault.Rollback)
 	}
-	runs := s.program.Terminate(func(killed bool) {
-		w.later(w.Kernel.Now(), func() { w.startAgain(s, history.Terminated, killed) })
-	})
+	runs := w.terminate(s)
 	if !runs && (c.Kind == fault.Graceful || !s.lodger().killed) {
 		return
 	}
@@ -77,6 +75,19 @@ func (w *World) stopGracefully(s *step) {
 		w.ended(c)
 		return
 	}
+	w.awaitStop(s)
+}
+
+// terminate sends the stop signal, and reports whether the step's process runs.
+func (w *World) terminate(s *step) bool {
+	return s.program.Terminate(func(killed bool) {
+		w.later(w.Kernel.Now(), func() { w.startAgain(s, history.Terminated, killed) })
+	})
+}
+
+// awaitStop gives a process that has got its signal the grace period.
+func (w *World) awaitStop(s *step) {
+	c := s.clause
 	w.deploy.restarting = append(w.deploy.restarting, s)
 	since, grace := w.Kernel.Now(), s.program.GracePeriod()
 	grace = min(grace, cmp.Or(time.Duration(c.AtMost), grace))
@@ -85,7 +96,7 @@ func (w *World) stopGracefully(s *step) {
 			w.awaitExit(s, since)
 			return
 		}
-		entry.Overdue = true
+		w.ledger[s.index].Overdue = true
 		s.program.OutlastsGrace(grace)
 		w.startAgain(s, history.Killed, false)
 	})
@@ -116,7 +127,7 @@ func (w *World) awaitExit(s *step, since clock.Instant) {
 	})
 }
 
-// startAgain ends the incarnation and starts the next. If another fault has killed the process, that one starts it.
+// startAgain ends the incarnation and starts the next, unless a surge has. If another fault has killed the process, that one starts it.
 func (w *World) startAgain(s *step, how history.Cause, killedByFault bool) {
 	if s.state != stopping {
 		return
@@ -125,11 +136,16 @@ func (w *World) startAgain(s *step, how history.Cause, killedByFault bool) {
 	if s.refuses {
 		w.Net.Unrefuse(s.target.Host, &w.ledger[s.index].Mattered)
 	}
-	if killedByFault {
+	if !killedByFault {
+		s.lodger().stop(how, s.target.Host.Kill)
+	}
+	if s.successor != nil {
+		w.retire(s.lodger())
+	}
+	if killedByFault || s.successor != nil {
 		w.endStep(s)
 		return
 	}
-	s.lodger().stop(how, s.target.Host.Kill)
 	w.later(w.Kernel.Now().Add(time.Duration(s.clause.For)), func() {
 		s.factsBefore = len(w.Log.Facts)
 		s.lodger().Start()
@@ -152,7 +168,7 @@ func (w *World) awaitReady(s *step, until clock.Instant) {
 
 // holdForSlowStart makes the later steps wait for a client, which has no check of its readiness, until it dials again.
 func (w *World) holdForSlowStart(s *step, until clock.Instant) {
-	isStarting := w.Kernel.Now() < until && w.hasYetToDial(s)
+	isStarting := w.Kernel.Now() < until && w.hasYetToDial(s, s.process())
 	switch isHeld := slices.Contains(w.deploy.restarting, s); {
 	case isStarting && !isHeld:
 		w.deploy.restarting = append(w.deploy.restarting, s)
@@ -164,10 +180,12 @@ func (w *World) holdForSlowStart(s *step, until clock.Instant) {
 	}
 }
 
-// hasYetToDial reports whether only the earlier lives of a step's client have dialed.
-func (w *World) hasYetToDial(s *step) bool {
-	isDial := func(f history.Fact) bool { return f.Kind == history.Dialed && f.Client == s.process() }
-	return !slices.ContainsFunc(w.Log.Facts[s.factsBefore:], isDial) && slices.ContainsFunc(w.Log.Facts[:s.factsBefore], isDial)
+// hasYetToDial reports whether the step's process has dialed before the step, and the one that the step has started has not.
+func (w *World) hasYetToDial(s *step, started int) bool {
+	hasDialed := func(facts []history.Fact, process int) bool {
+		return slices.ContainsFunc(facts, func(f history.Fact) bool { return f.Kind == history.Dialed && f.Client == process })
+	}
+	return !hasDialed(w.Log.Facts[s.factsBefore:], started) && hasDialed(w.Log.Facts[:s.factsBefore], s.process())
 }
 
 func (w *World) endStep(s *step) {

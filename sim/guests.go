@@ -58,13 +58,15 @@ type lodger struct {
 	held    bool   // it is down after a power loss, and only Release starts it
 	paused  *int   // the counter of the pause that this life is in
 	onHold  func() // see GuestServer.HoldAfterPowerLoss
+
+	isReplaced bool // by a surge, so it never starts again
 }
 
 func (l *lodger) Running() bool { return l.guest.Alive() }
 
 // Start brings back who was killed. A program that has come to its end is not run again.
 func (l *lodger) Start() error {
-	if l.killed && !l.held && !l.machine.dark {
+	if l.killed && !l.held && !l.isReplaced && !l.machine.dark {
 		l.killed = false
 		l.record(history.Started, history.ClientStarted, "")
 		l.notify(supervisor.Started)

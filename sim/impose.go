@@ -67,7 +67,7 @@ var imposers = map[fault.Kind]imposer{
 // impose begins clause i.
 func (w *World) impose(i int) (lift func(), ok bool) {
 	e := w.ledger[i]
-	o := order{Clause: e.Clause, it: w.waiting.who[i], held: w.waiting.held[i], entry: e, mattered: &e.Mattered}
+	o := order{Clause: w.onCurrent(e.Clause), it: w.waiting.who[i], held: w.waiting.held[i], entry: e, mattered: &e.Mattered}
 	if act := w.actions[o.Kind]; act != nil {
 		w.imposed[i] = o.Clause
 		return w.perform(o, act)

@@ -169,6 +169,7 @@ func (w *World) concerns(c fault.Clause, it fault.End) bool {
 	if c.Kind.IsGraceful() {
 		return w.concernsStep(c, it)
 	}
+	c = w.onCurrent(c)
 	of := c.Of
 	if of == (fault.Who{}) && it.Kind == "client" && c.Who.Kind == "client" {
 		of = c.Who // the client that the fault selects

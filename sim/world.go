@@ -106,6 +106,8 @@ type World struct {
 	DNS    DNS // nil: no fault changes names or addresses
 	// Expirer, if set, expires sessions in place of the leader, which is a guest.
 	Expirer Expirer
+	// AddSuccessor makes the next instance for the place of a process of the plan. Only a surge calls it.
+	AddSuccessor func(origin int, runsPrevious bool) Successor
 
 	lastBlocked []direction               // by the latest partition
 	partial     []recorded.PartialMessage // cut short by the fault that is being imposed

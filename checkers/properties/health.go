@@ -1,6 +1,8 @@
 package properties
 
 import (
+	"slices"
+
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
@@ -31,7 +33,7 @@ func HealthOf(x *held.Index) Health {
 	for _, f := range x.Delays() {
 		trouble = append(trouble, period{f.At, f.At.Add(f.Guest.Delay.For)})
 	}
-	for _, p := range x.Processes {
+	for _, p := range slices.Concat(x.Processes, x.Retired) {
 		trouble = append(trouble, disconnections(x, p, end.At)...)
 	}
 	for i := range trouble {

@@ -33,6 +33,9 @@ const (
 	NotReadyAgain history.FactKind = "server.not-ready"
 )
 
+// Retired says that Client never starts again, because a deploy has started another instance in its place. It has stopped before.
+const Retired history.FactKind = "process.retired"
+
 // ThreadDelayed has Guest.Delay. It is no FaultOn, because a delay is too short to excuse what other faults do.
 const ThreadDelayed history.FactKind = "thread.delayed"
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -20,6 +21,7 @@ type Index struct {
 	*history.Log
 	Died      history.Deaths
 	Processes []*Process    // the guests that have dialed, returned or been killed, in that order
+	Retired   []*Process    // those that a deploy has replaced; they have left Processes
 	Censuses  []*Census     // the first is at the end of the settle time; more follow while a leak is suspected
 	Healed    *history.Fact // nil if the faults never ended
 	Awaited   *history.Fact // the last ProgressAwaited, or nil
@@ -97,6 +99,8 @@ func (x *Index) addFact(f *history.Fact) {
 		if x.IsServerWithSession(f.Client) {
 			*x.addProcess(f.Client) = Process{Client: f.Client, Born: f.Seq}
 		}
+	case factkind.Retired:
+		x.retire(f)
 	case history.Returned:
 		x.addProcess(f.Client).Returned = f
 		x.returns = append(x.returns, f)

@@ -26,7 +26,18 @@ func (x *Index) Process(client int) *Process {
 	if p := First(x.Processes, func(p *Process) bool { return p.Client == client }); p != nil {
 		return p
 	}
+	if p := First(x.Retired, func(p *Process) bool { return p.Client == client }); p != nil {
+		return p
+	}
 	return &Process{Client: client}
+}
+
+// retire takes a process out of those from which progress is expected.
+func (x *Index) retire(f *history.Fact) {
+	p := x.Process(f.Client)
+	p.Returned = f
+	x.Processes = slices.DeleteFunc(x.Processes, func(other *Process) bool { return other == p })
+	x.Retired = append(x.Retired, p)
 }
 
 func (x *Index) addProcess(client int) *Process {

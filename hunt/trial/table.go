@@ -43,7 +43,7 @@ var (
 	Control    = Purpose{Name: "control", Process: NewProcess, Follow: Nothing, Late: finishes}
 	Rerun      = Purpose{Name: "control", Follow: Nothing, Late: finishes}                                        // answers one of scenarios.Questions
 	AwaitExit  = Purpose{Name: "control", Follow: Nothing, Late: finishes, Process: CleanProcess}                 // waits for an exit, in place of SIGKILL
-	OneVersion = Purpose{Name: "version", Follow: Nothing, Late: finishes, Process: CleanProcess, Reuse: IfExact} // the same deploy, with one version
+	OneVersion = Purpose{Name: "version", Follow: Nothing, Late: finishes, Process: CleanProcess, Reuse: IfExact} // the same deploy, with one version or no surge
 	Habits     = Purpose{Name: "habits", Process: CleanProcess, Reuse: Always, Follow: Nothing, Late: finishes}
 	Probe      = Purpose{Name: "probe", Process: NewProcess, Follow: Nothing, Late: finishes}
 

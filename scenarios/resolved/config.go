@@ -28,6 +28,8 @@ type Scenario struct {
 	Servers, Clients []Process
 	Probe            Role
 	Kinds            Kinds
+	// Successors join those two lists when the first of them starts.
+	Successors []Successor
 	// GoClients says that the clients are real processes of a Go test.
 	GoClients bool
 	// AwaitsSilence lets a run go on for a call that stays open or has ceased, and for a hold that starves its waiters.

@@ -41,6 +41,7 @@ type Command struct {
 	Patterns  []Pattern
 	Finish    bool
 	Verbatim  bool // ${NAME} in its texts is no variable
+	Instance  int  // if set, the value of ZOOBREAK_INSTANCE, in place of the process's own number
 
 	Containers container.Group
 	Previous   *Command // may be nil
@@ -55,11 +56,22 @@ func HostName(role string, instance int) string {
 }
 
 // DrivenRole returns the role of the workload's clients.
-func (s *Scenario) DrivenRole() Role { return s.Clients[len(s.Clients)-1].Role }
+func (s *Scenario) DrivenRole() Role { return s.Clients[s.plannedClients()-1].Role }
+
+// plannedClients leaves out the successors.
+func (s *Scenario) plannedClients() int {
+	for _, next := range s.Successors {
+		if next.Number > 0 {
+			return next.Number - 1
+		}
+	}
+	return len(s.Clients)
+}
 
 // IsDriven reports whether the guest with a number in the history is a client of a workload, or its final reader.
 func (s *Scenario) IsDriven(index int) bool {
-	return s.System.ReadyWorkload() != nil && (index == runchecks.ProbeClient || index > len(s.Clients)-s.DrivenRole().Count)
+	last := s.plannedClients()
+	return s.System.ReadyWorkload() != nil && (index == runchecks.ProbeClient || last-s.DrivenRole().Count < index && index <= last)
 }
 
 func (s *Scenario) HasJobs() bool {

@@ -24,6 +24,7 @@ const (
 	StartupCrashes = "startup-crashes"
 	DiskDamage     = "disk-damage"
 	DiskErrors     = "disk-errors"
+	Surge          = "surge"
 )
 
 // Mode is a group of faults that a test can ask for.
@@ -35,7 +36,12 @@ type Mode struct {
 	Verdict bool
 	// Default says that strong seeds have it unasked. The setting without then takes its name.
 	Default bool
+	// ForSomeRoles says that some roles have it unasked, so that without takes its name too.
+	ForSomeRoles bool
 }
+
+// canBeOmitted reports whether the setting without takes the name of the mode.
+func (m Mode) canBeOmitted() bool { return m.Default || m.ForSomeRoles }
 
 const ofClients = Programs | Servers | ControlledClients
 
@@ -54,6 +60,7 @@ var Modes = []Mode{
 	{Name: DiskDamage, Needs: Programs | OwnServers, Kinds: defaults.DamageKinds, Verdict: true},
 	{Name: DiskErrors, Needs: Programs | OwnServers, Kinds: defaults.DiskErrorKinds},
 	{Name: LostReplies, Needs: Programs | Existing},
+	{Name: Surge, Needs: Programs | RealProcesses, ForSomeRoles: true},
 }
 
 // ModeNames returns the names of all modes.

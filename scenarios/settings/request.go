@@ -173,10 +173,13 @@ func (x *Resolved) take(row Row, e Entry) (bool, error) {
 	}
 	before := row.Text(x.Settings)
 	err := row.field(&x.Settings).set(e.Value)
+	if _, isRelease := alone.(release); isRelease {
+		x.Warnings = append(x.Warnings, NoteUnknownRelease(e.Value)...)
+	}
 	if row.Name == "with" && ModeOf(e.Value).Verdict {
 		row.Affects |= Verdict
 	}
-	isIdle := row.Name == "without" && ModeOf(alone.String()).Default && x.Facts&Programs == 0
+	isIdle := row.Name == "without" && ModeOf(alone.String()).canBeOmitted() && x.Facts&Programs == 0
 	x.taken = append(x.taken, taken{e, row.Affects, row.Text(x.Settings) != before && !isIdle})
 	return true, err
 }

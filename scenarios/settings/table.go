@@ -109,7 +109,7 @@ var Rows = []Row{
 		field: func(s *Settings) value { return toggle{&s.thorough} },
 	},
 	{
-		Name: "without", Help: "leave out kills, pauses or thorough, or a kind of fault such as graceful, rollback or expire", sample: "expire",
+		Name: "without", Help: "leave out kills, pauses, thorough or surge, or a kind of fault such as graceful, rollback or expire", sample: "expire",
 		Affects: Draws, needsOf: needsOfKind,
 		field: func(s *Settings) value { return names{&s.Without, checkKind, foldKind} },
 	},

@@ -272,7 +272,7 @@ func foldKind(name string) string {
 
 // checkKind admits a custom fault that this program does not know: the tests of another package may register it.
 func checkKind(name string) error {
-	if _, known := fault.Describe(fault.Kind(name)); known || fault.Kind(name).Foreign() || ModeOf(name).Default {
+	if _, known := fault.Describe(fault.Kind(name)); known || fault.Kind(name).Foreign() || ModeOf(name).canBeOmitted() {
 		return nil
 	}
 	var all []string
@@ -284,7 +284,7 @@ func checkKind(name string) error {
 
 // needsOfKind lets every scenario omit a default mode, since one that lacks it already does what is asked.
 func needsOfKind(name string) Needs {
-	return OwnTest.If(name != "" && !ModeOf(name).Default) | Registered.If(fault.Kind(name).Foreign())
+	return OwnTest.If(name != "" && !ModeOf(name).canBeOmitted()) | Registered.If(fault.Kind(name).Foreign())
 }
 
 var packageName = regexp.MustCompile(`^[\pL\pN_$]+(\.[\pL\pN_$]+)*$`)

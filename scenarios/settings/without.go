@@ -12,7 +12,7 @@ func (s Settings) Omits(mode string) bool { return slices.Contains(s.Without, mo
 // OmittedKinds returns the kinds of fault that the setting without names.
 func (s Settings) OmittedKinds() (kinds []fault.Kind) {
 	for _, name := range s.Without {
-		if !ModeOf(name).Default {
+		if !ModeOf(name).canBeOmitted() {
 			kinds = append(kinds, fault.Kind(name))
 		}
 	}

@@ -36,6 +36,7 @@ type roleImage struct {
 
 	containers    container.Group
 	healthAwaited bool
+	asksForDisk   bool // the file says disk; a container has one anyway
 }
 
 // toolsDir is where those commands find the directory of the scenario file, and start.
@@ -160,6 +161,7 @@ func (r *role) loadImage(images opened, dir string) (field string, err error) {
 			return field, err
 		}
 	}
+	r.asksForDisk = r.Disk != ""
 	r.Command, r.Disk = r.containers[0].Args, cmp.Or(r.Disk, "ext4")
 	r.Dir, r.Volumes = "", slices.DeleteFunc(r.Volumes, isBind) // the containers have them now
 	return "", nil

@@ -255,7 +255,7 @@ func (f *File) deployed(r role, dir string) deploy.Role {
 	if r.Once {
 		d.TaskScript = r.script("the command of "+r.Name, r.Command, dir)
 	} else {
-		d.Count = r.convert(dir).Count
+		d.Count, d.Surge = r.convert(dir).Count, r.surge(dir)
 	}
 	return d
 }

@@ -67,6 +67,8 @@ type Clause struct {
 	// UntilExit keeps a graceful restart from killing a process that outlasts its grace period. All faults then end, the
 	// process loses its clients, and it hangs if it still runs two minutes later.
 	UntilExit bool `json:"until_exit,omitempty"`
+	// Surge makes a graceful restart start the next instance first, on a new host. For is then how long both run once that is ready.
+	Surge bool `json:"surge,omitempty"`
 
 	// Pattern names the pattern or the strategy that drew the fault; a custom fault has none. It changes no event of a run, and
 	// is no part of the text form.

@@ -34,6 +34,7 @@ func (c Clause) Simpler(servers int) (all []Clause) {
 		add(func(d *Clause) { d.For, d.Scaled, d.AtMost = 0, false, 0 })
 	}
 	if c.Kind.IsGraceful() {
+		add(func(d *Clause) { d.Surge = false })
 		add(func(d *Clause) { d.On, d.Nth, d.Request, d.Extra = "", 0, "", 0 })
 		add(func(d *Clause) { d.For = 0 })
 		add(func(d *Clause) { d.Order = "" })

@@ -62,6 +62,9 @@ func (c Clause) String() string {
 	if c.UntilExit {
 		s += " until exit"
 	}
+	if c.Surge {
+		s += " surge"
+	}
 	return s + " " + string(c.Kind) + " " + c.Who.String() + c.params() + c.partsText()
 }
 
@@ -129,9 +132,7 @@ func (p *parser) clause() {
 	}
 	p.span("before", &p.c.Before)
 	p.span("for", &p.c.For)
-	if len(p.words) > 0 && p.words[0] == "scaled" {
-		p.c.Scaled, p.words = true, p.words[1:]
-	}
+	p.c.Scaled = p.flag("scaled")
 	p.span("at-most", &p.c.AtMost)
 	if end, ok := p.after("until"); ok {
 		p.c.UntilTakeover, p.c.UntilIdle, p.c.UntilExit = end == "takeover", end == "idle", end == "exit"
@@ -139,6 +140,7 @@ func (p *parser) clause() {
 			p.fail(fmt.Errorf("until %s: a fault can only last until takeover, or until idle or exit", end))
 		}
 	}
+	p.c.Surge = p.flag("surge")
 	if k, ok := p.word(); ok {
 		p.c.Kind = Kind(k)
 	}
@@ -169,6 +171,15 @@ func (p *parser) word() (string, bool) {
 	w := p.words[0]
 	p.words = p.words[1:]
 	return w, true
+}
+
+// flag takes a word that stands alone, and reports whether it was next.
+func (p *parser) flag(word string) bool {
+	if len(p.words) == 0 || p.words[0] != word {
+		return false
+	}
+	p.words = p.words[1:]
+	return true
 }
 
 // after takes a key and the word behind it.

@@ -67,8 +67,11 @@ func NewBudget(servers, voters int) *Budget {
 	return &Budget{servers: make([]voter, servers), configs: []config{first}}
 }
 
-// See takes in what a server reports.
+// See takes in what a server reports. One that a deploy has added since has no part in the budget.
 func (b *Budget) See(server int, f history.Fact) {
+	if server > len(b.servers) {
+		return
+	}
 	v := &b.servers[server-1]
 	switch f.Kind {
 	case history.Logged:

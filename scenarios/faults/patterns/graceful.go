@@ -14,6 +14,8 @@ type Deployed struct {
 	Processes   []fault.Who // as the plan names them, so Users does not apply
 	HasPrevious bool
 	HasKills    bool
+	// Surges reports whether some of its deploys start the next instance first, given whether anybody dials the role.
+	Surges func(isDialed bool) bool
 }
 
 // IsDeploy reports whether a pattern draws graceful restarts.
@@ -55,6 +57,7 @@ func restartGracefully(d *Draft) {
 		return
 	}
 	p, roles := newDeployer(d), rotated(d.processesOf(hasKills), d.Turn+d.Turn/4)
+	p.surges = d.Turn%4 == 1 || d.Turn%8 == 3 || d.Turn%8 == 4
 	switch d.Turn % 4 {
 	case 2:
 		for _, role := range roles[:min(2, len(roles))] {
@@ -80,6 +83,8 @@ type deployer struct {
 	at    clock.Span // when the next step is expected
 	pause clock.Span // that it waits after the one before is over
 	draws uint64
+
+	surges bool // its rolls start the next instance first, where the role allows that
 }
 
 // newDeployer lets the programs do some work first.
@@ -128,9 +133,26 @@ func (p *deployer) roll(kind fault.Kind, processes []fault.Who, order string) {
 		if order == fault.LeaderLast || i == 0 {
 			c.Order = order
 		}
+		if p.surges && p.maySurge(who) {
+			c.Surge, c.For = true, p.span(500*time.Millisecond, 4*time.Second)
+		}
 		p.step(c)
+		p.at += c.For
 		p.stay(300*time.Millisecond, 1200*time.Millisecond)
 	}
+}
+
+// maySurge takes a server for dialed unless a run has shown that it is not.
+func (p *deployer) maySurge(who fault.Who) bool {
+	isDialed := func(who fault.Who) bool {
+		if p.Seen == nil {
+			return who.Process() < 0
+		}
+		return slices.Contains(p.Seen.Dialed, who.Process())
+	}
+	return slices.ContainsFunc(p.Deployed, func(r Deployed) bool {
+		return slices.Contains(r.Processes, who) && r.Surges(slices.ContainsFunc(r.Processes, isDialed))
+	})
 }
 
 // together restarts processes at once.

@@ -53,6 +53,8 @@ type Observation struct {
 
 	// ZooKeeperUsers are the user's servers that have dialed ZooKeeper.
 	ZooKeeperUsers []int `json:"zookeeper_users,omitempty"`
+	// Dialed are the servers and clients to which another process has connected, by their numbers in the history.
+	Dialed []int `json:"dialed,omitempty"`
 	// Warm is when the clients had done most of the work of a costly start, or 0. StartOnly names the classes without a later request.
 	Warm      clock.Span `json:"warm,omitempty"`
 	StartOnly []string   `json:"start_only,omitempty"`

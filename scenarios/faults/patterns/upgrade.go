@@ -77,6 +77,8 @@ func deployUpgrade(d *Draft) {
 	for _, role := range rotated(d.processesOf(hasPrevious), d.Turn+d.Turn/4+d.Turn/turns) {
 		all = append(all, rotated(role, p.key("first").Uint64())...)
 	}
+	// Three of the first eight deploys surge. The later rounds take turns with the other five.
+	p.surges = slices.Contains([]uint64{2, 4, 7}, d.Turn%turns) == (d.Turn/turns%2 == 0)
 	upgrades[d.Turn%turns](p, all)
 	if !d.Defaults && !d.Gate.Listed { // a Go test has asked for only the basic faults
 		d.Remove(func(c fault.Clause) bool { return !c.Kind.IsGraceful() })

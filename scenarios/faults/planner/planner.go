@@ -98,7 +98,7 @@ func (p *Planner) Next() (Try, bool) {
 		if missing != nil {
 			return *missing, true
 		}
-		aims := o.AtClasses || o.AtTriggers || o.AtRecovery || t.Pattern == patterns.Simple || t.Pattern == patterns.RestartBeforeExpiry
+		aims := o.AtClasses || o.AtTriggers || o.AtRecovery || patterns.IsDeploy(t.Pattern) || t.Pattern == patterns.Simple || t.Pattern == patterns.RestartBeforeExpiry
 		if o.Exists && t.Aim == nil && !t.OfRoot && aims && !t.isUnaimed() {
 			seen, missing := p.ofRoot(o, t.Cluster)
 			if missing != nil {

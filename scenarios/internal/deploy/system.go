@@ -88,6 +88,7 @@ type Role struct {
 
 	InitScript, ReadyScript, TaskScript *Script // as those of a System
 
+	Surge   Surge
 	Volumes []Volume
 	Root    bool // its programs start as root
 

@@ -46,12 +46,13 @@ func (d *Deployment) failedLoad() *history.SetupError {
 }
 
 func (d *Deployment) loads() (all []load) {
-	for _, g := range d.clients { // those of a role are adjacent
-		if role := d.roleOf(g); len(all) == 0 || all[len(all)-1].role != role {
-			all = append(all, load{role: role})
+	for _, g := range d.clients {
+		role := d.roleOf(g)
+		i := slices.IndexFunc(all, func(l load) bool { return l.role == role })
+		if i < 0 {
+			i, all = len(all), append(all, load{role: role})
 		}
-		last := &all[len(all)-1]
-		last.guests = append(last.guests, g)
+		all[i].guests = append(all[i].guests, g)
 	}
 	return all
 }

@@ -92,7 +92,7 @@ func logFiles(h trap.Host) (all []history.File) {
 
 // filesLost returns the servers whose files a power loss has taken because they were not on a disk.
 func (d *Deployment) filesLost() (all []history.FilesLost) {
-	for n := 1; n <= d.plan.Servers; n++ {
+	for n := 1; n <= len(d.scenario.Servers); n++ {
 		i := slices.IndexFunc(d.servers, func(g *trap.Guest) bool { return g.Number() == history.ServerAsClient(n) })
 		if i < 0 {
 			continue

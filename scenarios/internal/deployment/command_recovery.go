@@ -79,7 +79,7 @@ func (d *Deployment) awaitOverdue() (stuck []*trap.Guest, err error) {
 	if d.probe != nil && d.neverBegan(d.probe) {
 		return nil, ErrStopped
 	}
-	stuck = slices.Clone(d.servers)
+	stuck = slices.DeleteFunc(slices.Clone(d.servers), func(g *trap.Guest) bool { return !d.isInService(g) })
 	if _, failures := d.prober(); d.probe != nil && failures == 0 {
 		stuck = append(stuck, d.probe)
 	}

@@ -61,7 +61,7 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	}
 	if spec.Index > 0 {
 		c.Machine.Sockets.StandIn, c.Machine.Sockets.Intercept = d.standIn(), d.watchWrites(spec.Index)
-		c.ClientBoots = d.plan.Root != nil && d.plan.Root.ClientBoots
+		c.ClientBoots = d.plan.Root != nil && d.plan.Root.ClientBoots && d.successorOf(spec.Index) == nil
 	}
 	if decode := c.Machine.Sockets.Tap; spec.Index > 0 && c.Ensemble == "" {
 		d.etcd.Log = spec.Log
@@ -122,7 +122,7 @@ func (d *Deployment) config(spec guest.Spec, role resolved.Role, p *program.Prog
 		Date: d.plan.Date, Limit: d.reach, Abort: d.abort, Delays: spec.Delays,
 		Tape: d.options.Tape, Budget: d.budget, Rules: d.plan.Rules, Finish: spec.Index > 0 && role.Command.Finish,
 		Setup:      func(e *history.SetupError) bool { return d.setupFailed(e, role.Name) },
-		Volumes:    d.volumesOf(role.Name),
+		Volumes:    append(d.carriedVolumes(role.Name, spec.Index), d.volumesOf(role.Name)...),
 		Jobs:       d.scenario.System.HasJobs(),
 		Launcher:   d.options.Launcher,
 		Forecasts:  d.options.Forecasts,
@@ -169,7 +169,7 @@ func (d *Deployment) names(spec guest.Spec, role string) socket.Names {
 	names := socket.Names{Groups: append(socket.RoleGroups(spec.Roles), d.ensembleNames(), clients,
 		socket.Group{Each: d.ownHost("probe"), Hosts: []string{resolved.ProbeHost}}, socket.Group{Each: d.ownHost("setup"), Hosts: []string{setupHost}})}
 	names.Groups = append(names.Groups, d.taskNames()...)
-	names.Named = d.ServiceNames()
+	names.Named, names.Deployed, names.Own = d.ServiceNames(), &d.deployedNames, spec.Host.Name()
 	if isService(d.scenario.System.ContainersOf(role)) && !d.plan.Rules.StoppedResolve {
 		names.Hides = d.hidesStopped(spec)
 	}
@@ -241,19 +241,21 @@ func (d *Deployment) volumesOf(role string) (all []trap.Volume) {
 	if d.scenario.System == nil {
 		return nil
 	}
+	for _, v := range d.scenario.System.RoleNamed(role).Volumes {
+		all = append(all, d.volume(v))
+	}
+	return all
+}
+
+// volume makes the file system of a name at its first use.
+func (d *Deployment) volume(v deploy.Volume) trap.Volume {
 	if d.volumes == nil {
 		d.volumes = map[string]*fs.Disk{}
 	}
-	for _, r := range d.scenario.System.Roles {
-		for i := 0; r.Name == role && i < len(r.Volumes); i++ {
-			v := r.Volumes[i]
-			if d.volumes[v.Name] == nil {
-				d.volumes[v.Name] = fs.New(fs.Config{Mode: fs.Volatile, Key: d.plan.Key.Of("volume").Of(v.Name)})
-			}
-			all = append(all, trap.Volume{Path: v.Path, Disk: d.volumes[v.Name]})
-		}
+	if d.volumes[v.Name] == nil {
+		d.volumes[v.Name] = fs.New(fs.Config{Mode: fs.Volatile, Key: d.plan.Key.Of("volume").Of(v.Name)})
 	}
-	return all
+	return trap.Volume{Path: v.Path, Disk: d.volumes[v.Name]}
 }
 
 // startsAsRoot reports whether the programs of a role do. The commands that check a system never do.

@@ -43,7 +43,7 @@ func (d *Deployment) neverBegan(g *trap.Guest) bool {
 func (d *Deployment) checkServersStayUp() error {
 	for _, g := range d.servers {
 		before, longest := g.Exits()
-		if before == 0 {
+		if before == 0 || !d.isInService(g) {
 			continue
 		}
 		if err := d.world.Pass(d.policy().RestartDelay + longest + time.Second); err != nil {

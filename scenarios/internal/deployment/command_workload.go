@@ -1,6 +1,8 @@
 package deployment
 
 import (
+	"cmp"
+
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
@@ -74,7 +76,7 @@ func (d *Deployment) newWorkload() *driver.Run {
 	for _, role := range d.scenario.System.CalledRoles() {
 		run.Hosts = append(run.Hosts, hosts[role]...)
 	}
-	run.Server = func(host string) int { return numbers[host] }
+	run.Server = func(host string) int { return cmp.Or(-d.current[history.ServerAsClient(numbers[host])], numbers[host]) }
 	run.FaultMayExplain, run.Warn = d.faultMayExplain, d.world.Warn
 	run.Misuse = func(process, cause, remedy string) {
 		d.setupFailed(&history.SetupError{Kind: history.BadAnswer, Process: process, Cause: cause, Notes: []string{remedy}}, driver.Role)

@@ -100,7 +100,7 @@ func (d *Deployment) hidesStopped(asker guest.Spec) func(host string) bool {
 
 // stoppedService returns the number of the server on a host if that is a service and has stopped, or else 0.
 func (d *Deployment) stoppedService(host string) int {
-	for n := 1; n <= d.plan.Servers; n++ {
+	for n := 1; n <= len(d.scenario.Servers); n++ {
 		state := d.supervisor.Status(n).State
 		stopped := state != supervisor.Unstarted && state != supervisor.Running
 		if stopped && sim.ServerHost(n) == host && isService(d.deployedRole(n).Containers) {

@@ -23,14 +23,15 @@ func (c containerProcess) isServer() bool { return c.guest.Number() < 0 }
 
 func (s *starter) containerOf(r deploy.Role, n int) containerProcess {
 	g, name, _ := s.process(r, n, nil)
-	return containerProcess{g, r.Containers.Of(1 + slices.Index(s.system.Numbers(r), n)), name, n}
+	origin := s.d.scenario.Process(s.d.scenario.OriginOf(g.Number()))
+	return containerProcess{g, r.Containers.Of(origin.Instance), name, n}
 }
 
 // containerServers leaves out the services that have finished.
 func (s *starter) containerServers() (all []containerProcess) {
 	for _, r := range s.system.Roles {
-		for _, n := range s.system.Numbers(r) {
-			if r.Server && r.Containers != nil && n <= s.d.plan.Servers {
+		for _, n := range s.d.currentNumbers(r) {
+			if r.Server && r.Containers != nil && n <= len(s.d.scenario.Servers) {
 				all = append(all, s.containerOf(r, n))
 			}
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
 	"github.com/zoobreak/zoobreak/sim/guest"
 	"github.com/zoobreak/zoobreak/sim/host/machine/fs"
+	"github.com/zoobreak/zoobreak/sim/host/machine/socket"
 	"github.com/zoobreak/zoobreak/sim/host/supervisor"
 	"github.com/zoobreak/zoobreak/sim/host/trap"
 	"github.com/zoobreak/zoobreak/sim/host/trap/budget"
@@ -89,6 +90,10 @@ type Deployment struct {
 	containerProbe *containerProbe // may be nil
 	budget         *budget.Budget
 	volumes        map[string]*fs.Disk // by name
+
+	successors    []*successor
+	current       map[int]int // the successor that has the place of a process of the plan
+	deployedNames socket.Deployed
 
 	starter    *starter // see ownStarter
 	supervisor *supervisor.Driver

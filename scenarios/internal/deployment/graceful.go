@@ -55,7 +55,12 @@ func (d *Deployment) addPrevious(c *trap.Config, spec guest.Spec, role resolved.
 	if a := d.options.Archives.Previous; a != nil {
 		archives = *a
 	}
-	c.Previous = d.prepare(spec, d.withFormerNames(old, role), at, archives)
+	if next := d.successorOf(spec.Index); next != nil {
+		c.StartsUpgraded = !next.runsPrevious
+	} else {
+		old = d.withFormerNames(old, role)
+	}
+	c.Previous = d.prepare(spec, old, at, archives)
 	c.Secret = c.Secret || mayKnowSecrets(old, c.Previous)
 	d.hosts[len(d.hosts)-1].Secret = c.Secret
 }

@@ -1,6 +1,7 @@
 package deployment
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -35,7 +36,7 @@ func programOf(r resolved.Role, at place, timeZone string, v *view.View) (*progr
 		}
 		t.Patterns = append(t.Patterns, compiled)
 	}
-	variables := map[string]string{"ZOOBREAK_ROLE": r.Name, "ZOOBREAK_INSTANCE": strconv.Itoa(at.instance), "ZOOBREAK_HOST": at.host}
+	variables := map[string]string{"ZOOBREAK_ROLE": r.Name, "ZOOBREAK_INSTANCE": strconv.Itoa(cmp.Or(c.Instance, at.instance)), "ZOOBREAK_HOST": at.host}
 	if t.Container != nil {
 		variables["HOSTNAME"] = ownName(t.Container, r.Name, at.instance)
 	}

@@ -22,7 +22,7 @@ type endpointHost struct{ name, host string }
 
 func (s *starter) hostsOf(e deploy.Endpoint) (all []endpointHost) {
 	r := s.system.Roles[slices.IndexFunc(s.system.Roles, func(r deploy.Role) bool { return r.Name == e.Role })]
-	for i, n := range s.system.Numbers(r) {
+	for i, n := range s.d.currentNumbers(r) {
 		host := sim.ClientHost(n)
 		if r.Server {
 			host = sim.ServerHost(n)

@@ -233,7 +233,8 @@ func (d *Deployment) stepProgram(role resolved.Role, args []string, at place) *p
 		return nil
 	}
 	role = d.atStart(role)
-	role.Command = &resolved.Command{Args: args, Env: role.Command.Env, Dir: role.Command.Dir, Files: role.Command.Files, Containers: role.Command.Containers.ForCommands()}
+	c := role.Command
+	role.Command = &resolved.Command{Args: args, Env: c.Env, Dir: c.Dir, Files: c.Files, Instance: c.Instance, Containers: c.Containers.ForCommands()}
 	p, err := programOf(role, at, d.plan.Rules.TimeZone, d.scenario.View)
 	if err != nil {
 		panic("deployment: a command that was admitted cannot run any more: " + err.Error())

@@ -1,10 +1,12 @@
 package deployment
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock/kernel"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deploy"
 	"github.com/zoobreak/zoobreak/sim/host/container"
 	"github.com/zoobreak/zoobreak/sim/host/supervisor"
@@ -38,12 +40,22 @@ func (d *Deployment) notify(kind supervisor.EventKind, server int) {
 func (d *Deployment) deployedRole(server int) deploy.Role {
 	if system := d.scenario.System; system != nil {
 		for _, r := range system.Roles {
-			if r.Server && slices.Contains(system.Numbers(r), server) {
+			if r.Server && slices.Contains(system.Numbers(r), d.originOf(server)) {
 				return r
 			}
 		}
 	}
 	return deploy.Role{}
+}
+
+// originOf returns the server of the plan whose place a server has.
+func (d *Deployment) originOf(server int) int {
+	return -d.scenario.OriginOf(history.ServerAsClient(server))
+}
+
+// instanceOf returns which place in its role a server has, from 1.
+func (d *Deployment) instanceOf(server int) int {
+	return d.scenario.Servers[d.originOf(server)-1].Instance
 }
 
 func (d *Deployment) serverSpec(n int) supervisor.Spec {
@@ -52,16 +64,19 @@ func (d *Deployment) serverSpec(n int) supervisor.Spec {
 	if role.Name == "" {
 		return spec
 	}
-	spec.Name, spec.DependsOn = d.processName(role.Name, process.Instance), system.Dependencies()[n]
+	spec.Name = d.processName(role.Name, process.Instance)
+	for _, other := range system.Dependencies()[d.originOf(n)] {
+		spec.DependsOn = append(spec.DependsOn, cmp.Or(-d.current[history.ServerAsClient(other)], other))
+	}
 	spec.NeedsClient = slices.ContainsFunc(system.Roles, func(r deploy.Role) bool {
 		return !r.Server && r.Task == nil && slices.Contains(role.DependsOn, r.Name)
 	})
-	if c := role.Containers.Of(process.Instance); c != nil {
+	if c := role.Containers.Of(d.instanceOf(n)); c != nil {
 		spec.Container, spec.Health, spec.MayFinish = true, c.Health != nil, d.mayFinish(c)
 		spec.OnFailure, spec.Always = c.Retries, c.Repeats
 		d.limitRetries(&spec, c)
 	}
-	e := ownEndpoint(role, process.Instance)
+	e := ownEndpoint(role, d.instanceOf(n))
 	spec.Remote = role.Ready != nil || e != nil
 	spec.Thorough = role.Ready != nil || e != nil && e.URL != nil || spec.Health
 	return spec
@@ -122,7 +137,7 @@ var taskTexts = [supervisor.Tasks]struct{ actor, event string }{
 // task registers an actor at its first call for a task. The order of actors is part of the digest.
 func (d *Deployment) task(task supervisor.Task) *supervisedTask {
 	if d.tasks[task] == nil {
-		t := &supervisedTask{d: d, task: task, checks: make([]*readyCheck, d.plan.Servers)}
+		t := &supervisedTask{d: d, task: task, checks: make([]*readyCheck, d.plan.Servers+len(d.scenario.Successors))}
 		t.actor = d.sim.Kernel.Register(taskTexts[task].actor, t)
 		d.tasks[task] = t
 	}

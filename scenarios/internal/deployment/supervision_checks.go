@@ -70,7 +70,7 @@ func ownEndpoint(r deploy.Role, instance int) *deploy.Endpoint {
 // checkServer begins the check of a server for a task of the supervisor. A limit of 0 is none.
 func (s *starter) checkServer(n int, task supervisor.Task, limit time.Duration) *readyCheck {
 	role := s.d.deployedRole(n)
-	if task != supervisor.Probe && !s.readyOnce[n] {
+	if task != supervisor.Probe && !s.readyOnce[s.d.originOf(n)] {
 		if c := s.checkRemotely(role, n); c != nil {
 			if limit > 0 {
 				c.deadline = s.d.now().Add(limit)
@@ -100,8 +100,8 @@ func (s *starter) checkServer(n int, task supervisor.Task, limit time.Duration) 
 // closedPort says that a container which has listened does not, or returns "". If some members of its role were standbys
 // without a port when the system was ready, any member may have taken over.
 func (s *starter) closedPort(role deploy.Role, c containerProcess) string {
-	listens := func(n int) bool { return n <= s.d.plan.Servers && s.containerOf(role, n).guest.Listens() }
-	if !c.guest.HasListened() || c.guest.Listens() || s.standbys[role.Name] && slices.ContainsFunc(s.system.Numbers(role), listens) {
+	listens := func(n int) bool { return n <= len(s.d.scenario.Servers) && s.containerOf(role, n).guest.Listens() }
+	if !c.guest.HasListened() || c.guest.Listens() || s.standbys[role.Name] && slices.ContainsFunc(s.d.currentNumbers(role), listens) {
 		return ""
 	}
 	return c.name + " has not opened its port again"
@@ -110,7 +110,7 @@ func (s *starter) closedPort(role deploy.Role, c containerProcess) string {
 // checkRemotely begins the ready of a role for one of its servers. It returns nil if there is none.
 func (s *starter) checkRemotely(role deploy.Role, n int) *readyCheck {
 	instance := s.d.scenario.Servers[n-1].Instance
-	if e := ownEndpoint(role, instance); e != nil {
+	if e := ownEndpoint(role, s.d.instanceOf(n)); e != nil {
 		return s.checkEndpoint(*e, endpointHost{s.d.processName(role.Name, instance), sim.ServerHost(n)})
 	}
 	if role.Ready == nil {

@@ -48,7 +48,7 @@ func (d *Deployment) supervise(c *trap.Config, spec guest.Spec, role resolved.Ro
 		if errno != 0 {
 			e.Kind = supervisor.Refused
 		}
-		for e.Peer = 1; e.Peer <= d.plan.Servers && errno != syscall.ETIMEDOUT; e.Peer++ {
+		for e.Peer = 1; e.Peer <= len(d.scenario.Servers) && errno != syscall.ETIMEDOUT; e.Peer++ {
 			if moves.AddressOf(sim.ServerHost(e.Peer)) == address {
 				d.supervisor.Send(e)
 			}
@@ -88,7 +88,7 @@ func (d *Deployment) serversHit(on *history.Fact) (servers []int) {
 	case from.Index > 0 && to.Index > 0:
 		return []int{from.Index, to.Index}
 	}
-	for n := 1; n <= d.plan.Servers; n++ {
+	for n := 1; n <= len(d.scenario.Servers); n++ {
 		servers = append(servers, n)
 	}
 	return servers

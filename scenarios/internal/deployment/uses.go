@@ -21,10 +21,10 @@ func (d *Deployment) uses() map[int][]int {
 		}
 	}
 	declared := d.scenario.System.Dependencies()
-	for server := 1; server <= d.plan.Servers; server++ {
+	for server := 1; server <= len(d.scenario.Servers); server++ {
 		process := history.ServerAsClient(server)
 		serverAt[sim.ServerHost(server)] = server
-		for _, other := range declared[server] {
+		for _, other := range declared[d.originOf(server)] {
 			add(process, other)
 		}
 		isReal := slices.ContainsFunc(d.servers, func(g *trap.Guest) bool { return g.Number() == process })

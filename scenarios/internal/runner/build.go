@@ -94,6 +94,7 @@ func build(s *resolved.Scenario, p *resolved.Plan, o Options, b *guest.Bubble) *
 		w.log.Annotations = &recorded.Annotations{}
 	}
 	w.addGate()
+	w.sim.AddSuccessor = (&successors{w: w}).add
 	return w
 }
 
@@ -131,7 +132,7 @@ func (w *world) addServer(i int) {
 	if w.scenario.Servers[i-1].Kind == nil {
 		w.sim.AddServer(w.service.Server(i))
 	} else {
-		w.addGuestServer(i)
+		w.addGuestServer(i, w.sim.AddGuestServer())
 	}
 }
 
@@ -139,7 +140,7 @@ func (w *world) addClient(i int) {
 	var boot sim.Boot
 	switch {
 	case w.scenario.Clients[i-1].Kind != nil:
-		w.addGuestClient(i)
+		w.addGuestClient(i, w.sim.AddClient())
 		return
 	case w.programs != nil:
 		boot = w.programs.boot(i)

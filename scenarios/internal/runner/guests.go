@@ -115,8 +115,7 @@ type guestClient struct {
 // CPU implements cpu.User.
 func (g *guestClient) CPU() *cpu.Core { return g.core }
 
-func (w *world) addGuestClient(i int) {
-	m := w.sim.AddClient()
+func (w *world) addGuestClient(i int, m *sim.Machine) {
 	role, instance := w.scenario.Clients[i-1].Role, w.scenario.Clients[i-1].Instance
 	spec := w.guestSpec(i, m)
 	spec.Role, spec.Instance = role.Name, instance
@@ -165,8 +164,7 @@ func (g guestServer) Supervisor() *supervisor.Driver { return g.supervisor }
 // CPU implements cpu.User.
 func (g guestServer) CPU() *cpu.Core { return g.core }
 
-func (w *world) addGuestServer(i int) {
-	m := w.sim.AddGuestServer()
+func (w *world) addGuestServer(i int, m *sim.GuestServer) {
 	role, instance := w.scenario.Servers[i-1].Role, w.scenario.Servers[i-1].Instance
 	spec := w.guestSpec(history.ServerAsClient(i), m.Machine)
 	spec.Machine, spec.Role, spec.Instance, spec.Supervisor = w.plan.Clients+i, role.Name, instance, m

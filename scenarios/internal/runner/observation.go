@@ -66,7 +66,7 @@ func (w *world) observation(log *history.Log, out *outcome.Outcome) patterns.Obs
 		return o
 	}
 	w.observeHabits(log, &o)
-	o.Finishes = silence.Finishes(log)
+	o.Finishes, o.Dialed = silence.Finishes(log), w.deployment.DialedProcesses()
 	for i := range log.Facts {
 		if f := &log.Facts[i]; f.Kind == history.Returned {
 			o.Exits = append(o.Exits, clock.Span(f.At.Sub(w.sim.ArmedAt())))

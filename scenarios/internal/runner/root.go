@@ -34,6 +34,9 @@ func (o Options) sessions(s *resolved.Scenario, p *resolved.Plan) iter.Seq[*tape
 	if p.Previous { // they are other programs
 		key.Root++
 	}
+	for _, role := range deployment.RolesWithCarriedVolumes(s) { // they have other mounts
+		key.Root = rng.New(key.Root).Of(role).Uint64()
+	}
 	return o.Snapshots.Sessions(key, max(o.Shared, sharedWarmUp(p)))
 }
 

@@ -37,6 +37,8 @@ type Spec struct {
 	HostName string   // empty: Name
 	Aliases  []string // its other names in the network
 
+	UpdateOrder UpdateOrder // empty unless a Compose service has an update_config
+
 	HasInit    bool           // the program is not process 1
 	StopSignal syscall.Signal // as Linux numbers it
 	StopGrace  *time.Duration // from that signal to SIGKILL; nil: the default
@@ -222,10 +224,14 @@ func (g Group) ForCommands() (others Group) {
 	return others
 }
 
-// NameOf returns the name of a process of a role.
+// NameOf returns the name of a process of a role. One that a deploy has added to a service is named like a further replica.
 func (g Group) NameOf(role string, instance int) string {
-	if s := g.Of(instance); s != nil && s.Name != "" {
+	switch s := g.Of(instance); {
+	case s == nil || s.Name == "":
+		return role + strconv.Itoa(instance)
+	case instance > len(g):
+		return role + "-" + strconv.Itoa(instance)
+	default:
 		return s.Name
 	}
-	return role + strconv.Itoa(instance)
 }

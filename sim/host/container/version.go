@@ -1,6 +1,7 @@
 package container
 
 import (
+	"os"
 	"path"
 	"slices"
 )
@@ -41,6 +42,37 @@ func (s *Spec) WithImage(m *Image) (*Spec, error) {
 		err = c.SetCommand(nil, s.Args[n:])
 	}
 	return &c, err
+}
+
+// UpdateOrder says whether a deploy stops a container before it starts the next.
+type UpdateOrder string
+
+// The values, as Compose writes them.
+const (
+	StopFirst  UpdateOrder = "stop-first"
+	StartFirst UpdateOrder = "start-first"
+)
+
+// Volumes returns the directories that outlive the container and are no bind mounts, and reports whether all begin empty.
+func (s *Spec) Volumes() (dirs []string, areEmpty bool) {
+	areEmpty = true
+	for _, dir := range s.Dirs {
+		at, err := s.Resolve(dir)
+		if err != nil || slices.Contains(dirs, at) {
+			continue
+		}
+		dirs = append(dirs, at)
+		inImage, _ := s.Image.Root().Find(at)
+		entries, _ := os.ReadDir(inImage) // a directory that the image lacks begins empty
+		areEmpty = areEmpty && !slices.ContainsFunc(entries, isContent)
+	}
+	return dirs, areEmpty
+}
+
+// isContent is false for an empty file, such as .keep, which only makes a directory exist.
+func isContent(e os.DirEntry) bool {
+	info, err := e.Info()
+	return err != nil || !info.Mode().IsRegular() || info.Size() > 0
 }
 
 // IsOtherImage reports whether both are containers, and going from one to the other makes a new container.

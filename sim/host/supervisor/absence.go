@@ -99,7 +99,7 @@ func (s *Supervisor) needs(v *server) []*server {
 			add(c.peer)
 		}
 	}
-	return slices.DeleteFunc(all[1:], func(peer *server) bool { return peer.State == Finished })
+	return slices.DeleteFunc(all[1:], (*server).isDone)
 }
 
 // absence returns the best evidence that a server which exits now has missed another, or nil.

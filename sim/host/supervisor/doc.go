@@ -8,7 +8,7 @@
 //	       restart │   ▼                      │
 //	               down ◄─────────────────────┘
 //	                │
-//	                └──► held until its dependencies are ready; given up; finished (a job); quit
+//	                └──► held until its dependencies are ready; given up; finished (a job); quit; replaced
 //
 // Owns: every time and count of supervision (Policy), the class of an exit (exit.go), restarts (restart.go), their order
 // after a power loss (order.go), and which servers must be ready again (recovery.go).

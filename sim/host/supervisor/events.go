@@ -12,7 +12,7 @@ type Event struct {
 	Kind   EventKind
 	Server int
 
-	Peer    int           // of Connected, Refused and Unresolved
+	Peer    int           // of Connected, Refused, Unresolved and HandedOver
 	Exit    Exit          // of Exited
 	Delay   time.Duration // of ResumeRestarts: the wait before a server's last restart
 	Hit     []int         // of Recover: the servers under a lasting fault
@@ -40,6 +40,7 @@ const (
 	ActedOn                        // an operator's command is aimed at it, or with Server 0 at none
 	AwaitHealth                    // it is to be checked anew, until it passes
 	AwaitReady                     // the same with all its checks, after a graceful restart
+	HandedOver                     // Peer has its place, and it is about to be stopped for good
 
 	StartBegan     // the first start of the system begins
 	StartEnded     // it is over

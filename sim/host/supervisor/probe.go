@@ -19,7 +19,7 @@ func (s *Supervisor) Probing() bool { return s.probe.running }
 func (s *Supervisor) tickProbe(results []Result) {
 	p := &s.probe
 	if len(p.left) == 0 {
-		p.left = slices.DeleteFunc(slices.Clone(s.servers), func(v *server) bool { return !v.Container || v.State == Finished })
+		p.left = slices.DeleteFunc(slices.Clone(s.servers), func(v *server) bool { return !v.Container || v.isDone() })
 		s.emit(Effect{Kind: BeginAttempt})
 	}
 	for ; len(p.left) > 0; p.left, results = p.left[1:], nil {

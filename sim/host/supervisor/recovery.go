@@ -45,7 +45,7 @@ func (v *server) missedAt(at clock.Instant) {
 
 // mustRecover includes a server without a check if an exit of it was excused, on the condition that it works later.
 func (v *server) mustRecover() bool {
-	return (v.hasCheck() || v.probation > 0) && !v.exempt && v.State != Finished
+	return (v.hasCheck() || v.probation > 0) && !v.exempt && !v.isDone()
 }
 
 func (s *Supervisor) required(v *server) bool { return v.mustRecover() && !s.MayBeRemoved(v.number) }

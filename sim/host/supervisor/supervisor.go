@@ -36,13 +36,14 @@ func (s Spec) hasCheck() bool { return s.Remote || s.Container }
 // State is where a server is in its life.
 type State uint8
 
-// The states. The last two are final.
+// The states. The last three are final.
 const (
 	Unstarted State = iota
 	Running
 	Down
 	Finished // it was a job
 	Quit     // it has exited, and its restart policy leaves it down
+	Replaced // a deploy has started another server in its place
 )
 
 // Status is what others may know of a server.
@@ -141,6 +142,22 @@ func (s *Supervisor) stepServer(v *server, e Event) {
 		s.beginWatch(v, s.now)
 	case AwaitReady:
 		s.awaitReady(v)
+	case HandedOver:
+		s.replace(v, e.Peer)
+	}
+}
+
+// Add describes a server that a deploy is about to start.
+func (s *Supervisor) Add(server int, spec Spec) { s.server(server).Spec = spec }
+
+// replace makes the servers that depend on one depend on its successor.
+func (s *Supervisor) replace(v *server, successor int) {
+	v.State, v.Ready, v.Watched, v.GivenUp = Replaced, false, false, false
+	s.endCheck(v)
+	for _, other := range s.servers {
+		if slices.Contains(other.DependsOn, v.number) {
+			other.DependsOn = append(slices.Clip(other.DependsOn), successor)
+		}
 	}
 }
 
@@ -206,7 +223,10 @@ func (s *Supervisor) stopped(v *server, next State) {
 	}
 }
 
-func (v *server) ended() bool { return v.State == Finished || v.State == Quit }
+func (v *server) ended() bool { return v.isDone() || v.State == Quit }
+
+// isDone reports whether the server is meant to stay down.
+func (v *server) isDone() bool { return v.State == Finished || v.State == Replaced }
 
 // lost reports whether the server should run, and never will.
 func (v *server) lost() bool { return v.State == Quit || v.GivenUp && v.State == Down }
@@ -247,6 +267,6 @@ func (s *Supervisor) Patience() time.Duration {
 // hasDeadRole reports whether all servers of some role are down for good.
 func (s *Supervisor) hasDeadRole() bool {
 	return s.some(func(v *server) bool {
-		return !s.some(func(peer *server) bool { return peer.Role == v.Role && !peer.lost() })
+		return !s.some(func(peer *server) bool { return peer.Role == v.Role && !peer.lost() && peer.State != Replaced })
 	})
 }

@@ -38,6 +38,7 @@ type Config struct {
 	// Previous, if set, runs in place of Program until SelectVersion, or with UpgradesAtRestart only in the first incarnation.
 	Previous          *program.Program
 	UpgradesAtRestart bool
+	StartsUpgraded    bool // Previous runs only after SelectVersion
 	// Ensemble names the variable that has the connect string, if the world has ZooKeeper's servers.
 	Ensemble string
 	// Volumes are the file systems that it shares with other guests.

@@ -107,7 +107,9 @@ func New(c Config) *Guest {
 	m := c.Machine
 	g := &Guest{config: c, kernel: m.Kernel}
 	if c.Previous != nil {
-		g.versions, g.config.Program = versions{own: c.Program, next: c.Previous}, c.Previous
+		g.versions.own = c.Program
+		g.SelectVersion(!c.StartsUpgraded)
+		g.config.Program = g.versions.next
 	}
 	g.clock = simclock.New(m.Kernel, m.Host.Name(), nil, func() { g.host.run() })
 	g.actor = m.Kernel.Register("program "+m.Record.Name, g)

@@ -67,7 +67,7 @@ func (c *converter) checkKeys(s types.ServiceConfig) error {
 		}
 	}
 	for _, key := range keysOf(*cmp.Or(s.Deploy, &types.DeployConfig{})) {
-		if !slices.Contains([]string{"replicas", "restart_policy", "#extensions"}, key) {
+		if !slices.Contains([]string{"replicas", "restart_policy", "update_config", "#extensions"}, key) {
 			c.ignored["deploy."+key] = true
 		}
 	}

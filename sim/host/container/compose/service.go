@@ -189,6 +189,9 @@ func setProcess(spec *container.Spec, s types.ServiceConfig) (key string, err er
 		return "user", err
 	}
 	spec.StopGrace = (*time.Duration)(s.StopGracePeriod)
+	if s.Deploy != nil && s.Deploy.UpdateConfig != nil {
+		spec.UpdateOrder = container.UpdateOrder(cmp.Or(s.Deploy.UpdateConfig.Order, string(container.StopFirst)))
+	}
 	if err := spec.SetStopSignal(s.StopSignal); err != nil {
 		return "stop_signal", err
 	}

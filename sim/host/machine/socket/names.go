@@ -1,6 +1,7 @@
 package socket
 
 import (
+	"cmp"
 	"maps"
 	"net/netip"
 	"slices"
@@ -18,6 +19,30 @@ type Names struct {
 	Faults *NameFaults // nil: none
 	// Hides, if set, is called for each host that a lookup finds, and reports whether to leave it out.
 	Hides func(host string) bool
+	// Deployed is shared by all hosts of a world. Own is the host that looks names up, whose own name never moves.
+	Deployed *Deployed
+	Own      string
+}
+
+// Deployed is what deploys have done to the names of a world. The zero value is nothing, and so is nil.
+type Deployed struct {
+	Added []NamedHost
+	Moved map[string]string // the host that has the names of another
+}
+
+func (d *Deployed) added() []NamedHost {
+	if d == nil {
+		return nil
+	}
+	return d.Added
+}
+
+// holderOf returns the host that has the names of one now.
+func (n Names) holderOf(host string) string {
+	if n.Deployed == nil || host == n.Own {
+		return host
+	}
+	return cmp.Or(n.Deployed.Moved[host], host)
 }
 
 // NamedHost is a host with any names. The first is that of its address, and other hosts may have the same ones.
@@ -52,6 +77,7 @@ func (n Names) Lookup(name string) (addresses []string) {
 		return []string{loopback4.String()}
 	}
 	for _, host := range n.hosts(strings.TrimSuffix(name, ".")) {
+		host = n.holderOf(host)
 		if n.Hides == nil || !n.Hides(host) {
 			addresses = append(addresses, n.Faults.AddressOf(host))
 		}
@@ -60,7 +86,7 @@ func (n Names) Lookup(name string) (addresses []string) {
 }
 
 func (n Names) hosts(name string) (named []string) {
-	for _, h := range n.Named {
+	for _, h := range slices.Concat(n.Named, n.Deployed.added()) {
 		if slices.ContainsFunc(h.Names, func(own string) bool { return strings.EqualFold(own, name) }) {
 			named = append(named, h.Host)
 		}
@@ -90,7 +116,7 @@ func (n Names) Reverse(address netip.Addr) string {
 	if address.IsLoopback() {
 		return "localhost"
 	}
-	for _, h := range n.Named {
+	for _, h := range slices.Concat(n.Named, n.Deployed.added()) {
 		if n.Faults.AddressOf(h.Host) == address.Unmap().String() {
 			return h.Names[0]
 		}
