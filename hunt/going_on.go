@@ -50,13 +50,20 @@ func (h *hunt) leavesOut(s *scenarios.Scenario, seed scenarios.Seed) bool {
 // would overestimate the time that is left.
 func (c *Config) Weighed(seeds uint64) uint64 {
 	const strongCost = 5
-	cost := seeds
-	for i := range min(seeds, defaults.FirstStrongGoSeeds) {
-		if len(c.Scenarios) == 1 && scenarios.IsStrong(c.Scenarios[0], c.From+i) && !c.Scenarios[0].Settings.Has(settings.Thorough) {
-			cost += strongCost - 1
-		}
+	if len(c.Scenarios) != 1 || c.Scenarios[0].Settings.Has(settings.Thorough) {
+		return seeds
 	}
-	return cost
+	strong := func(first, count uint64) (n uint64) {
+		for i := range count {
+			if scenarios.IsStrong(c.Scenarios[0], first+i) {
+				n++
+			}
+		}
+		return n
+	}
+	early := min(seeds, defaults.GoSeeds)
+	later := strong(c.From+early, min(seeds-early, defaults.GoSeeds)) * max(1, (seeds-early)/defaults.GoSeeds)
+	return seeds + (strongCost-1)*(strong(c.From, early)+later)
 }
 
 // stallsPerSeed is the most runs of one seed that may wait in vain for progress. Each costs as much as several that pass.

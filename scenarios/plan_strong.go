@@ -19,7 +19,7 @@ func IsStrong(s *Scenario, seed uint64) bool {
 }
 
 func (s *Scenario) hasStrongNumber(seed uint64) bool {
-	isEarlyInGo := s.Settings.Facts&settings.GoProgram != 0 && seed <= defaults.FirstStrongGoSeeds
+	isEarlyInGo := s.Settings.Facts&settings.GoProgram != 0 && defaults.IsStrongGoSeed(seed)
 	return s.isThorough() || isEarlyInGo || defaults.IsStrongSeed(seed)
 }
 

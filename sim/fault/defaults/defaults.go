@@ -38,8 +38,12 @@ func FreshSeed(random uint64) uint64 { return 1 + SeedsPerRoot*(1<<15+random%(1<
 // the periods in which patterns go through their cases.
 const FirstStrongSeeds, StrongSeedEvery = 8, 19
 
-// FirstStrongGoSeeds is for the programs of a Go test, whose runs cost a fraction of those of Java or Python.
-const FirstStrongGoSeeds = 32
+// Of every GoSeeds seeds, the first StrongGoSeeds are strong in a Go test, whose runs cost a fraction of those of Java or Python.
+// So each such range finds as much as the default one.
+const GoSeeds, StrongGoSeeds = 100, 32
+
+// IsStrongGoSeed reports whether a seed is one of those.
+func IsStrongGoSeed(seed uint64) bool { return seed == 0 || (seed-1)%GoSeeds < StrongGoSeeds }
 
 // IsStrongSeed reports whether a seed's number makes it strong, in a test that has strong seeds.
 func IsStrongSeed(seed uint64) bool { return seed <= FirstStrongSeeds || seed%StrongSeedEvery == 0 }
