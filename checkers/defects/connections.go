@@ -50,8 +50,9 @@ func (s *symptom) watchedToTheEnd(view *history.Fact) bool {
 	return w == nil || w.Fired == nil || heard.Sub(w.Fired.At) <= atOnce
 }
 
-// finalLookup returns the last failed lookup of a process that has neither repeated it nor dialed since. A kazoo without the
-// defect tries again, until its user stops it or its user's retry policy ends.
+// finalLookup returns the last failed lookup of a process that has not dialed since, and has had at most two rounds of them: that of
+// its client, and that of a new one in its place. A kazoo without the defect tries again, until its user stops it or its user's retry
+// policy ends.
 func (s *symptom) finalLookup(client int, by uint64) (last *history.Op) {
 	var dialed uint64
 	for i := range s.Facts {
@@ -59,18 +60,20 @@ func (s *symptom) finalLookup(client int, by uint64) (last *history.Op) {
 			dialed = f.Seq
 		}
 	}
-	var hosts []string
+	const mostRounds = 2
+	lookups := map[string]int{} // by host
 	for i := range s.Ops {
 		op := &s.Ops[i]
 		if op.Kind != history.Note || op.Client != client || op.Call < dialed || op.Call > by || s.Died.Between(client, op.Call, by) {
 			continue
 		}
 		match := kazooCannotResolve.FindStringSubmatch(op.Name)
-		if strings.Contains(op.Name, kazooOutOfRetries) || match != nil && slices.Contains(hosts, match[1]) {
+		if strings.Contains(op.Name, kazooOutOfRetries) || match != nil && lookups[match[1]] == mostRounds {
 			return nil
 		}
 		if match != nil {
-			hosts, last = append(hosts, match[1]), op
+			lookups[match[1]]++
+			last = op
 		}
 	}
 	injected := func(f held.Fault) bool { return f.Is("dnsfail") && f.Hits(client) && f.On.Seq < last.Call }

@@ -39,6 +39,9 @@ func symptomsOf(x *held.Index, f outcome.Finding) []symptom {
 	switch f.Rule {
 	case "lock-granted", "leader-elected", "permit-freed":
 		s.node, s.attempt = s.blockerIn(e), e.lastAttempt()
+		if wait := e.fact(history.AcquireBegan); wait != nil {
+			s.silent = []int{wait.Client}
+		}
 	case "U7-orphan-node":
 		s.by = held.Endless
 		s.node = s.orphanIn(e)
