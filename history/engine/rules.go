@@ -105,8 +105,11 @@ type Rules struct {
 	ShellsPassSignalsOn   bool // if process 1 is a shell, all processes get the stop signal, and without a handler process 1 dies of it
 	UpgradeKeepsContainer bool // another image inherits the files and the host name of the former one
 
-	// ExitsExcusedByTime restarts a client that exits soon after a new session, whatever reason it gives.
+	// ExitsExcusedByTime restarts a client that exits soon after a new session, whatever reason it gives. One that exits at a
+	// ping without an answer is not restarted.
 	ExitsExcusedByTime bool
+	// SilentReplicasPass leaves a server out of the comparison of replicas if it answers no read, although it is no standby.
+	SilentReplicasPass bool
 
 	// ParentsHaveData gives the data "0" to the nodes that the background writer creates above its own.
 	ParentsHaveData bool

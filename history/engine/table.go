@@ -94,6 +94,7 @@ func For(engine int) Rules {
 		VariablesExcuseNothing: until(14),
 		ParentsHaveData:        until(14),
 		ExitsExcusedByTime:     until(14),
+		SilentReplicasPass:     until(14),
 
 		LongComposeGrace:      until(14),
 		ShellsPassSignalsOn:   until(14),

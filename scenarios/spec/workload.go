@@ -44,6 +44,7 @@ type readyWorkload struct {
 	Acks          bool `json:"ack,omitempty"`
 	FIFO          bool `json:"fifo,omitempty"`
 	FailOnCrash   bool `json:"fail_on_crash,omitempty"`
+	Standbys      bool `json:"standbys,omitempty"`
 
 	Isolation isolation.Level `json:"isolation,omitempty"`
 
@@ -58,7 +59,7 @@ const maxOperations = 10_000
 func (w *readyWorkload) describe() workload.Workload {
 	swaps, acks := w.hasCall(workload.CompareAndSet), w.hasCall(workload.Ack)
 	return workload.Workload{
-		Kind: w.Kind, FIFO: w.FIFO, Isolation: w.Isolation,
+		Kind: w.Kind, FIFO: w.FIFO, Isolation: w.Isolation, Standbys: w.Standbys,
 		CompareAndSet: w.CompareAndSet || swaps && w.Kind == workload.Register, Acks: w.Acks || acks && w.Kind == workload.Queue,
 	}
 }
@@ -138,6 +139,8 @@ func (w *readyWorkload) flaw(dir string) (field string, err error) {
 		return "cas", errors.New("only a register has compare-and-set")
 	case w.Acks && w.Kind != workload.Queue:
 		return "ack", errors.New("only a queue has acknowledgments")
+	case w.Standbys && !w.describe().HasReplicas():
+		return "standbys", errors.New("only a register, a set or a log is read at each server")
 	case w.FIFO && w.Kind != workload.Queue:
 		return "fifo", errors.New("only a queue can be required to keep the order")
 	case w.FIFO && w.describe().Acks:
@@ -268,6 +271,7 @@ func workloadSchema() object {
 		"ack":       described("the driver of a queue has the call ack", flag),
 		"isolation": described("the level that transactions must keep, as Adya defines it", oneOf(isolation.LevelNames())),
 		"fifo":      described("the queue delivers each value once, and in order", flag),
+		"standbys":  described("some servers may refuse all reads, so they are left out of the comparison of replicas", flag),
 
 		"fail_on_crash": described("a driver that dies breaks process-crash; otherwise it gives a warning", flag),
 	}}

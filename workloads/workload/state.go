@@ -26,6 +26,7 @@ type State struct {
 	keyOf     map[string]int   // by each value that a committed transaction has appended
 	appended  map[int64]string // the value whose append was acknowledged last at each offset
 	displaced map[string]bool  // the values whose offset a later append has taken
+	silent    []refusal        // of the servers that have answered no read of the comparison of replicas
 
 	waiting
 }

@@ -111,8 +111,16 @@ func (s *State) isOverwritten(missing []string) bool {
 
 func (t Times) leastWait() time.Duration { return max(leastWait, 8*t.Patience) }
 
-// Warnings says whether values came late.
+// Warnings says whether values came late, and which replicas were not compared.
 func (r Run) Warnings() []history.Warning {
+	all := r.lateValues()
+	for _, refusal := range r.silent {
+		all = append(all, refusal.warning())
+	}
+	return all
+}
+
+func (r Run) lateValues() []history.Warning {
 	if r.late.values == 0 {
 		return nil
 	}

@@ -36,6 +36,7 @@ type Workload struct {
 	CompareAndSet bool // of a register
 	Acks          bool // a queue keeps a value until it is acknowledged
 	FIFO          bool // a queue delivers each value once, and in order
+	Standbys      bool // a server may refuse all reads
 
 	Isolation isolation.Level // that transactions must keep
 }

@@ -3,6 +3,7 @@ package deployment
 import (
 	"regexp"
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
@@ -69,7 +70,7 @@ func (e clientExit) metOwnNode() bool {
 	})
 }
 
-// lastTrouble returns when a connection last broke unasked, or the client last sent a call that has waited in vain.
+// lastTrouble returns when a connection last broke unasked, or the client last sent a call or a ping that has waited in vain.
 func (e clientExit) lastTrouble() (at clock.Instant, found bool) {
 	requests := e.requests()
 	for _, broke := range e.Breaks {
@@ -84,7 +85,17 @@ func (e clientExit) lastTrouble() (at clock.Instant, found bool) {
 	if op := held.Last(requests, unanswered); op != nil {
 		at, found = max(at, op.CallAt), true
 	}
+	if hello := held.Last(requests, isConnected); !e.byTime && hello != nil && missesPing(hello, e.at) {
+		return e.at, true // a listener can exit before its library has closed the connection
+	}
 	return at, found
+}
+
+// missesPing reports whether a connection has been silent for longer than the third of a timeout after which clients ping.
+// kazoo gives up after two fifths at the earliest.
+func missesPing(hello *history.Op, now clock.Instant) bool {
+	d := hello.Detail
+	return d != nil && now.Sub(d.HeardAt) >= time.Duration(d.TimeoutMillis)*time.Millisecond*2/5
 }
 
 func (e clientExit) lostSession(since clock.Instant) bool {
