@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"runtime"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history/engine"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios"
@@ -33,6 +34,6 @@ func (g *regression) concludeForeign(c *checked) {
 		c.Says += "; the run is undecided: " + whyUndecided(o)
 	}
 	if c.Exact.Verdict != outcome.Unknown { // callers of Replay see only the run
-		c.Exact.Verdict, c.Exact.Reason = outcome.Unknown, "the plan is foreign: "+c.Says
+		judge.Withhold(c.Exact, "the plan is foreign: "+c.Says)
 	}
 }

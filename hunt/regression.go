@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/checkers/verdict"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/engine"
@@ -171,7 +172,7 @@ func (g *regression) hasOtherSettings(c *checked) bool {
 	}
 	c.State = Drifted
 	if c.Exact.Verdict != outcome.Fail { // callers of Replay see only the run
-		c.Exact.Verdict, c.Exact.Reason = outcome.Unknown, c.Says
+		judge.Withhold(c.Exact, c.Says)
 	}
 	return true
 }
@@ -232,7 +233,7 @@ func (g *regression) conclude(c *checked, lost []string, standIn bool) {
 		c.Says += g.suggestHunt(c.Exact)
 	}
 	if c.State == Drifted && g.hasDrifted(o, lost) && o.Verdict != outcome.Unknown { // callers of Replay see only the run
-		o.Verdict, o.Reason = outcome.Unknown, "the plan has drifted, and tests nothing: "+c.Says
+		judge.Withhold(o, "the plan has drifted, and tests nothing: "+c.Says)
 	}
 }
 

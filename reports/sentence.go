@@ -242,6 +242,8 @@ func factText(f *history.Fact, owner sessionOwners) string {
 		return noted("stops", string(f.Cause))
 	case history.VersionStarted:
 		return "begins to run its version"
+	case factkind.RestAwaited:
+		return "stops waiting for the programs to come to rest"
 	case factkind.Retired:
 		return "is removed, because its new instance has taken over"
 	case history.ClientDone:

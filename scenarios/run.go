@@ -68,8 +68,8 @@ type Options struct {
 	Hasty bool
 	// Variation makes this a control run for a question of an earlier one.
 	Variation Variation
-	// Questions, if set, gets what the run leaves open, before Judged is called. The caller then makes the control runs.
-	Questions *Questions
+	// Open, if set, gets what the run leaves open, before Judged is called. The caller then makes the control runs.
+	Open *judge.OpenPoints
 }
 
 // Resets says when a control run resets the package variables of Go guests.
@@ -81,9 +81,9 @@ const ResetAtKills, ResetAlways = runner.ResetAtKills, runner.ResetAlways
 // Run runs a plan and judges what it saw. Clean reports whether this process may run
 // another: guests that cannot be wound down stay in it.
 //
-// It makes one run. Only if that leaves Questions about real processes, and the caller does not take them, does it answer them itself.
+// It makes one run. Only if that leaves points about real processes open, and the caller does not take them, does it make their control runs.
 func Run(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
-	if o.Questions == nil {
+	if o.Open == nil {
 		return runAndAnswer(s, p, o)
 	}
 	if s.HasInProcessGuests() { // a pool isolates their runs if one affects the next, so only state within a run is a mistake
@@ -101,13 +101,13 @@ func (b *binding) run(o Options, archives deployment.Archives, v *view.View) (ou
 		Guest: o.Guest, KnownLoops: o.KnownLoops, Debugging: o.Debugging, Snapshots: o.Snapshots, Shared: o.Shared, Archives: archives,
 		Observing: b.observing(o.Observer), EraseData: o.EraseData, NewService: func(a runner.Access) runner.Service { return b.newService(o, a) },
 	}
-	options.KeepRunning = p.KeepRunning
+	options.KeepRunning, options.Repeats = p.KeepRunning || o.Variation.Repeats > 0, o.Variation.Repeats
 	options.Hasty, options.Memory, options.Resets = o.Hasty, b.scenario.GoMemory, o.Resets
 	options.Judged = func(out *outcome.Outcome) {
 		b.scenario.closeLedger(out) // the runner adds the warnings that depend on the verdict
-		o.Questions.Cache = suspectCache(v, p, o, out)
+		o.Open.Cache = suspectCache(v, p, o, out)
 		if len(out.Findings()) > 0 || o.EraseData {
-			o.Questions.Logged = nil
+			o.Open.Logged = nil
 		}
 		if o.Variation.Checkout != nil && out.Plan != nil {
 			out.Plan = withUsedPath(p, v).JSON()
@@ -148,8 +148,8 @@ func (set *CheckerSet) judge(log *history.Log, out *outcome.Outcome, o Options) 
 	if log.End.Complete() && o.CrossCheck > 0 {
 		set.CrossCheck(log, out, o.CrossCheck)
 	}
-	if log.End.Complete() && o.Questions != nil {
-		*o.Questions = set.questionsOf(log, o.Variation)
+	if o.Open != nil {
+		*o.Open = set.openPointsOf(log, o.Variation)
 	}
 	if log.End.Complete() && o.Second != nil {
 		o.Second(s, p, log, out)
@@ -188,8 +188,7 @@ func (b *binding) recheck(saved *outcome.Outcome) *outcome.Outcome {
 		set.CrossCheck(&log, &out, 1)
 	}
 	set.settle(&log, &out, run)
-	judge.Review(&out, judge.Controls{Original: saved})
-	judge.KeepHabits(&out, judge.StoppedHabits(saved))
+	judge.Recall(&out, saved)
 	b.requireProperties(&out)
 	b.scenario.closeLedger(&out)
 	return &out

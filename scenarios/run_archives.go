@@ -3,6 +3,7 @@ package scenarios
 import (
 	"fmt"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/scenarios/internal/deployment"
 	"github.com/zoobreak/zoobreak/scenarios/internal/runner"
@@ -51,7 +52,7 @@ func (b *binding) findArchives(ifMissing func(train func())) deployment.Archives
 	return deployment.PrepareArchives(roles, v, rules, deployment.ArchiveMaker{
 		Training: fmt.Sprint(rules.Engine, string(training.Compact())),
 		Train: func(a deployment.Archives) {
-			ifMissing(func() { s.bind(training).run(Options{Questions: new(Questions)}, a, v) })
+			ifMissing(func() { s.bind(training).run(Options{Open: new(judge.OpenPoints)}, a, v) })
 		},
 		DumpModule: func(a *program.Archives) {
 			ifMissing(func() { s.bind(training).dumpModule(a, v) })

@@ -3,41 +3,49 @@ package scenarios
 import (
 	"errors"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
+	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 )
 
-// Questions are what one run of real processes cannot decide about itself. Each has a Control, which answers it with more runs.
-type Questions struct {
-	// Tasks are the exceptions in threads that are excused unless they need faults. HasFaults says that a fault may be why.
-	Tasks     []string `json:"tasks,omitempty"`
-	HasFaults bool     `json:"has_faults,omitempty"`
-	// Cache is set if a run that passes has read a file that may contain a real time.
-	Cache *SuspectCache `json:"cache,omitempty"`
-	// Logged warns of the programming errors that a run without findings has logged after a fault.
-	Logged []history.Warning `json:"logged,omitempty"`
-}
-
-// questionsOf returns those that the history of a complete run raises, before its verdict is settled.
-func (b *binding) questionsOf(log *history.Log, v Variation) (q Questions) {
+// openPointsOf returns those that the history of a run shows, before its verdict is settled.
+func (b *binding) openPointsOf(log *history.Log, v Variation) (open judge.OpenPoints) {
+	open.EndedEarly = !log.End.Complete()
+	if open.EndedEarly || !b.kind.guestClients && !b.kind.commands {
+		return open
+	}
+	if len(b.plan.Faults) > 0 {
+		open.Repeats = programs.FinalRepeats(log)
+	} else {
+		open.PeakWrites = programs.PeakWrites(log)
+	}
 	if !b.kind.commands || b.kind.guests.HasInProcess() {
-		return q
+		return open
 	}
 	excusesThreads := b.plan.hasNoService() && !b.scenario.Settings.AllChecks
-	q.Tasks, q.HasFaults = excusedTasks(log, v.Provoked, excusesThreads), len(b.plan.Faults) > 0
-	q.Logged = runchecks.LoggedErrors(log)
-	return q
+	open.Tasks, open.HasFaults = excusedTasks(log, v.Provoked, excusesThreads), len(b.plan.Faults) > 0
+	open.Logged = runchecks.LoggedErrors(log)
+	return open
 }
 
-// Variation is how a control run differs from the run of its plan.
+// Variation is how a control run of the stage judge.OfEveryRun differs from the run of its plan.
 type Variation struct {
 	WithoutFaults bool `json:"without_faults,omitempty"`
-	// Provoked are those of Questions.Tasks that the history does not excuse.
+	// Provoked are the exceptions in threads that the history does not excuse.
 	Provoked []string `json:"provoked,omitempty"`
 	// Checkout, if set, replaces that of the plan.
 	Checkout *recorded.Checkout `json:"checkout,omitempty"`
+	// Repeats, if set, keeps all programs running for long after the faults. So many repeats of one write at the end are a finding.
+	Repeats int `json:"repeats,omitempty"`
+}
+
+// VariationFor returns the one that answers a question of that stage.
+func VariationFor(q judge.Question) Variation {
+	isCalm := q.Change == judge.NoFaults || q.Change == judge.CalmAsLong || q.Change == judge.FirstStart
+	return Variation{WithoutFaults: isCalm, Provoked: q.Provoked, Checkout: q.Checkout, Repeats: q.Repeats}
 }
 
 // apply returns the plan to run.
@@ -55,41 +63,31 @@ func (v Variation) apply(p *Plan) *Plan {
 	return &varied
 }
 
-// RunResult is a run as a Control sees it.
-type RunResult struct {
-	Outcome   *outcome.Outcome
-	Questions Questions
-	Variation Variation
+// isWhole is false for a run that is stopped on purpose, or ends by erasing its servers.
+func (o Options) isWhole() bool {
+	return o.Until == 0 && o.Look == nil && o.Debugging.StopAt == 0 && !o.EraseData
 }
-
-// Rerun runs the same plan with a variation. A run without faults keeps its history, and any other what the first has kept.
-type Rerun func(Variation) (RunResult, error)
-
-// A Control answers one of the questions of a run, if it has that one. It returns the run that counts, even with an error.
-type Control func(first RunResult, rerun Rerun) (RunResult, error)
 
 var errUnclean = errors.New("guests of an earlier run remain in this process")
 
-// runAndAnswer is for a direct call of Run. It has no runner to answer its questions, and must not pass where a hunt fails.
+// runAndAnswer is for a direct call of Run. It has no runner to answer the judge, and must not pass where a hunt fails.
 func runAndAnswer(s *Scenario, p *Plan, o Options) (out *outcome.Outcome, clean bool) {
-	var x RunResult
-	o.Questions = &x.Questions
-	x.Outcome, clean = Run(s, p, o)
+	// Go functions may leave this process unfit for another run, so only a hunt follows up on their writes.
+	first := judge.Subject{IsWhole: o.isWhole() && !s.HasInProcessGuests()}
+	o.Open = &first.Open
+	first.Outcome, clean = Run(s, p, o)
 	o.Judged, o.Debugging.Print = nil, nil
-	rerun := func(v Variation) (again RunResult, _ error) {
+	c, _ := judge.Ask(first, judge.OfEveryRun, func(q judge.Question) (a judge.Answer, _ error) { // clean reports the only error
 		if !clean {
-			return again, errUnclean
+			return a, errUnclean
 		}
-		varied := o
+		varied, v := o, VariationFor(q)
 		if v.WithoutFaults {
 			varied = Options{History: true, Snapshots: o.Snapshots}
 		}
-		again.Variation, varied.Variation, varied.Questions = v, v, &again.Questions
-		again.Outcome, clean = Run(s, p, varied)
-		return again, nil
-	}
-	for _, control := range []Control{ControlTasks, ControlCache, ControlLogged} {
-		x, _ = control(x, rerun) // clean reports the only error
-	}
-	return x.Outcome, clean
+		varied.Variation, varied.Open = v, &a.Open
+		a.Outcome, clean = Run(s, p, varied)
+		return a, nil
+	})
+	return c.Outcome, clean
 }

@@ -38,13 +38,14 @@ func (b *binding) countRecipes(log *history.Log, out *outcome.Outcome) *recorded
 	return &n
 }
 
-// requireCompletion makes a fault-free run vacuous if it began a recipe and never completed it. Under faults that can be right,
+// undoneRecipe describes a recipe that a fault-free run began and never completed, or returns "". Under faults that can be right,
 // so there only a hunt as a whole must complete it. The same holds if a waiter has given up, and its node was checked.
-func (set *CheckerSet) requireCompletion(out *outcome.Outcome) {
+func (set *CheckerSet) undoneRecipe(out *outcome.Outcome) string {
 	gaps := declared.Incomplete(out.Recipes)
 	checksNodes := func(c outcome.Check) bool { return c.Name == checkers.Orphan().Name() && c.Examined > 0 }
 	hasWithdrawn := len(gaps) == 1 && out.Recipes.Acquisitions+out.Recipes.Terms == 0 && slices.ContainsFunc(out.Checks, checksNodes)
-	if len(gaps) > 0 && !hasWithdrawn && out.Verdict == outcome.Pass && len(set.plan.Faults) == 0 {
-		out.Verdict, out.Reason = outcome.Vacuous, gaps[0]
+	if len(gaps) == 0 || hasWithdrawn || len(set.plan.Faults) > 0 {
+		return ""
 	}
+	return gaps[0]
 }

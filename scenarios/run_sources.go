@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -90,7 +91,8 @@ func (b *binding) requireProperties(out *outcome.Outcome) {
 				c.Verdict, c.Reason, c.Examined = outcome.Unknown, err.What(), 0
 			}
 		}
-		out.Verdict, out.Reason, out.Setup = outcome.Unknown, err.What(), err
+		out.Setup = err
+		judge.Withhold(out, err.What())
 		return
 	}
 	missing := MissingProperties(b.scenario, b.plan)
@@ -99,6 +101,6 @@ func (b *binding) requireProperties(out *outcome.Outcome) {
 	}
 	out.Checks = append(out.Checks, outcome.Check{Name: "properties", Verdict: outcome.Unknown, Reason: missing, Findings: []outcome.Finding{}})
 	if out.Verdict != outcome.Fail {
-		out.Verdict, out.Reason = outcome.Unknown, missing
+		judge.Withhold(out, missing)
 	}
 }

@@ -37,12 +37,10 @@ func (set *CheckerSet) settle(log *history.Log, out *outcome.Outcome, run judge.
 	if out.Recipes != nil {
 		out.Recipes.Excused = recorded.ListOf(judge.Excuses(out.Ledger...))
 	}
-	out.Settle(set.requiredOps(log))
-	set.allowForNoDelay(log, out)
-	set.requireCompletion(out)
+	judge.Settle(out, judge.Needs{Ops: set.requiredOps(log), NoFault: set.passesWithoutDelay(log), Undone: set.undoneRecipe(out)})
 	set.requireLoad(log.End, out)
 	if log.End != nil && log.End.Stopped {
-		out.Verdict, out.Reason = outcome.Unknown, runchecks.StoppedEarly
+		judge.Withhold(out, runchecks.StoppedEarly)
 	}
 }
 
@@ -83,6 +81,6 @@ func (set *CheckerSet) requireLoad(end *history.End, out *outcome.Outcome) {
 	}
 	out.FailedLoad = end.FailedLoad
 	if len(set.plan.Faults)+len(set.plan.Lasting) == 0 {
-		out.Verdict, out.Reason, out.Setup = outcome.Vacuous, end.FailedLoad.What(), end.FailedLoad
+		judge.FailLoad(out)
 	}
 }

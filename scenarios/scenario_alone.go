@@ -6,7 +6,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/scenarios/resolved"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -25,16 +24,10 @@ func RemoveEnsemble(s *Scenario) {
 	s.Story, s.Production, s.usualUntil = nil, false, 0
 }
 
-// allowForNoDelay passes an existing test in which no thread was delayed. A class has such tests beside those with threads,
-// and their assertions have run. The hunt still warns if no run had a delay.
-func (set *CheckerSet) allowForNoDelay(log *history.Log, out *outcome.Outcome) {
-	if !set.plan.hasNoService() || out.Verdict != outcome.Vacuous || runchecks.ClientAssertions(log) == 0 {
-		return
-	}
-	withoutFaults := *out
-	withoutFaults.Faults = nil
-	withoutFaults.Settle(0)
-	out.Verdict, out.Reason = withoutFaults.Verdict, withoutFaults.Reason
+// passesWithoutDelay is true for an existing test whose assertions have run. A class has tests without threads beside those
+// with them. The hunt still warns if no run had a delay.
+func (set *CheckerSet) passesWithoutDelay(log *history.Log) bool {
+	return set.plan.hasNoService() && runchecks.ClientAssertions(log) > 0
 }
 
 // marksItsTest reports whether the role runs one of our libraries for test frameworks. Those declare where an existing test begins.

@@ -5,12 +5,14 @@
 // process and its time, on evidence from the history. Entries are grouped by signature only after that, so an excuse for one
 // hides no other. A hunt then checks that each entry was reported, accepted or excused.
 //
-// Owns: the kinds of rules, that table, the evidence for its rows, and which doubts become findings.
+// Some rows need other runs as their evidence. Conclude returns those as questions, and rules again with the answers.
+//
+// Owns: the kinds of rules, both tables, the evidence for their rows, which doubts become findings, and the verdict of a run.
 //
 // Does not own: which checkers fit a system, and which faults are long or late (scenarios); the evidence about holders and
 // waiters (checkers/internal/excuses); acceptances (checkers/verdict).
 //
 // May import: checkers, clock, history, wire, sim/fault, runchecks, checkers/verdict, history/warnings, and other packages of history and checkers.
 //
-// Start reading at: Decide, then table.
+// Start reading at: Decide and table, then Conclude and controls.
 package judge

@@ -140,8 +140,7 @@ func Entries(out *outcome.Outcome) []recorded.Entry {
 // WithoutVerdict returns an entry as one of a run that a limit of the simulator has left undecided.
 func WithoutVerdict(e recorded.Entry, seed string) recorded.Entry {
 	if e.Ruling == recorded.Stands {
-		r := row{name: "undecided", when: "in a run that has no verdict"}
-		e.Ruling, e.Excuse = recorded.Undecided, r.excuseOf(&entry{Finding: outcome.Finding{Rule: e.Rule}})
+		e.Ruling, e.Excuse = recorded.Undecided, withoutVerdict.excuseOf(&entry{Finding: outcome.Finding{Rule: e.Rule}})
 		e.Excuse.Seed = seed
 	}
 	return e

@@ -4,9 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/habits"
-	"github.com/zoobreak/zoobreak/checkers/silence"
 	"github.com/zoobreak/zoobreak/history"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
 )
@@ -42,36 +40,4 @@ func (j *judge) stoppedHabit(e *entry) decision {
 		Kind: warnings.HabitStopped, Rule: e.Rule, Subject: e.Signature, Message: e.Message,
 		Remedy: "let the program take that up again after an error; if it may stop, accept the habit by its name",
 	}}.onlyIf(e.Rule == habits.Rule)
-}
-
-// StoppedHabits returns the signatures of the habits that a run has reported, as findings or as warnings.
-func StoppedHabits(out *outcome.Outcome) (signatures []string) {
-	for _, e := range out.Ledger {
-		if reportsHabit(e) {
-			signatures = append(signatures, e.Signature)
-		}
-	}
-	return signatures
-}
-
-func reportsHabit(e recorded.Entry) bool {
-	return e.Rule == habits.Rule && isOpen(e)
-}
-
-var endsAnyway = row{name: "habit-ends-anyway", when: "by work that does not last without faults either"}
-
-// KeepHabits takes back the reports about habits, except those with one of the signatures. The others do not last until the same
-// instant without faults either.
-func KeepHabits(out *outcome.Outcome, signatures []string) {
-	endsAnyway.takeBack(out, func(e recorded.Entry) bool { return reportsHabit(e) && !slices.Contains(signatures, e.Signature) })
-}
-
-// HasCeasedCalls reports whether a run says that no call has followed a failed attempt.
-func HasCeasedCalls(out *outcome.Outcome) bool {
-	return slices.ContainsFunc(out.Ledger, func(e recorded.Entry) bool { return isOpen(e) && silence.IsCeased(e.Signature) })
-}
-
-// ExcuseFiniteCalls takes that back for the signatures of calls that come to an end without faults too.
-func ExcuseFiniteCalls(out *outcome.Outcome, signatures []string) {
-	endsAnyway.takeBack(out, func(e recorded.Entry) bool { return isOpen(e) && slices.Contains(signatures, e.Signature) })
 }

@@ -1,12 +1,6 @@
 package judge
 
-import (
-	"slices"
-
-	"github.com/zoobreak/zoobreak/checkers/silence"
-	"github.com/zoobreak/zoobreak/history/outcome"
-	"github.com/zoobreak/zoobreak/history/recorded"
-)
+import "github.com/zoobreak/zoobreak/checkers/silence"
 
 // The row about what was declared, and has stopped or was late.
 
@@ -25,18 +19,4 @@ func (j *judge) unproven(e *entry) decision {
 		return decision{}
 	}
 	return unlikely(e, e.innocent)
-}
-
-func reportsReturn(e recorded.Entry) bool { return isOpen(e) && silence.IsReturn(e.Signature) }
-
-// HasQuitter reports whether a run says that a program has given up a view or a registration at an error.
-func HasQuitter(out *outcome.Outcome) bool { return slices.ContainsFunc(out.Ledger, reportsReturn) }
-
-// ExcuseFinishers takes that back for the programs that end like that without faults too: the error has met their last request.
-func ExcuseFinishers(out *outcome.Outcome, withoutFaults []silence.Finish) {
-	returnsAnyway := row{name: "returns-anyway", when: "by a program that returns without faults too"}
-	returnsAnyway.takeBack(out, func(e recorded.Entry) bool {
-		exit := silence.Finish{Process: e.Process, At: e.At, Sent: e.Sent}
-		return reportsReturn(e) && slices.ContainsFunc(withoutFaults, func(f silence.Finish) bool { return f.Explains(exit, e.Delayed) })
-	})
 }

@@ -3,7 +3,9 @@ package judge
 import (
 	"slices"
 
+	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/sim/fault/lostreply"
@@ -20,10 +22,21 @@ func (j *judge) libraryCatches(e *entry) decision {
 	if lostreply.Before(j.Log, e.process, e.at) != nil {
 		return harmless
 	}
-	return harmless.onlyIf(slices.ContainsFunc(j.FaultSpans(), func(f history.FaultSpan) bool {
-		_, possible := reaches(f, e.process)
-		return possible && f.On.At <= e.at
+	// A library may back off for long after a fault. But once it is back, the error is that of a client which the program has closed.
+	isBack := j.hasBeenBack(e.process, e.at)
+	return harmless.onlyIf(slices.ContainsFunc(j.Faults(), func(f held.Fault) bool {
+		_, possible := reaches(f.FaultSpan, e.process)
+		return possible && f.On.At <= e.at && (!isBack || e.at.Add(-noticeTime) <= f.Felt)
 	}))
+}
+
+// hasBeenBack reports whether a process has had one connection for noticeTime, up to an instant.
+func (j *judge) hasBeenBack(process int, at clock.Instant) bool {
+	hello := held.Last(j.requestsBetween(process, 0, at), held.IsHandshake)
+	if hello == nil || hello.Status != history.OK || hello.Detail == nil {
+		return false
+	}
+	return at.Sub(hello.ReturnAt) > noticeTime && hello.Detail.HeardAt >= at
 }
 
 // usualException covers a thread of an existing test that dies without faults too, and a task that does nothing but throw.

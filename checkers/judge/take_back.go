@@ -13,15 +13,22 @@ func isOpen(e recorded.Entry) bool {
 	return e.Ruling == recorded.Stands || e.Ruling == recorded.Doubted
 }
 
-// takeBack excuses the entries that a control run has explained, and removes the findings and warnings that no other entry has.
+var withoutVerdict = row{name: "undecided", when: "in a run that has no verdict"}
+
+// takeBack excuses the entries that a control run has explained.
 func (r row) takeBack(out *outcome.Outcome, isExplained func(recorded.Entry) bool) {
+	r.rule(out, recorded.Harmless, isExplained)
+}
+
+// rule gives some entries another ruling, and removes the findings and warnings that no other entry has.
+func (r row) rule(out *outcome.Outcome, ruling recorded.Ruling, isExplained func(recorded.Entry) bool) {
 	var excused []recorded.Entry
 	for i, e := range out.Ledger {
 		if !isExplained(e) {
 			continue
 		}
 		excused = append(excused, e)
-		e.Ruling, e.Warning, e.Excuse = recorded.Harmless, "", r.excuseOf(&entry{Finding: outcome.Finding{Rule: e.Rule}})
+		e.Ruling, e.Warning, e.Excuse = ruling, "", r.excuseOf(&entry{Finding: outcome.Finding{Rule: e.Rule}})
 		e.Excuse.Seed, e.Excuse.Error = out.Seed, e.Error
 		out.Ledger[i] = e
 	}

@@ -8,7 +8,6 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/held"
-	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -96,21 +95,24 @@ func (j *judge) writesViewed(e *entry, client int) bool {
 	})
 }
 
-// FollowsEarlyStop reports whether a run in which all clients go on could excuse an entry of this one.
-func FollowsEarlyStop(out *outcome.Outcome) bool {
-	return slices.ContainsFunc(out.Ledger, func(e recorded.Entry) bool { return e.AfterStop && isOpen(e) })
-}
+func isAfterStop(e recorded.Entry) bool { return e.AfterStop && isOpen(e) }
 
-// lacksStopped reports whether the control runs show that an entry follows from an early stop.
-func (c Controls) lacksStopped(e recorded.Entry) bool {
-	if !e.AfterStop || !isOpen(e) {
-		return false
+func (r *review) followsEarlyStop() bool { return r.IsWhole && r.hasEntry(isAfterStop) }
+
+// lacksStopped excuses such an entry if its rule holds when the run stops no client before the others.
+func (r *review) lacksStopped() {
+	control, answered := r.ask(Question{Change: AllRunning})
+	if !answered {
+		return
 	}
-	if c.Original != nil {
-		return slices.ContainsFunc(c.Original.Ledger, func(old recorded.Entry) bool { return old.Rule == e.Rule && old.Excuse.Name == stoppedEarly.name })
+	isGone := func(e recorded.Entry) bool {
+		isAlike := func(other recorded.Entry) bool { return other.Rule == e.Rule && isOpen(other) }
+		return isAfterStop(e) && !control.breaks(e.Rule) && (control.Outcome == nil || !slices.ContainsFunc(control.Outcome.Ledger, isAlike))
 	}
-	if c.AllRunning == nil || c.AllRunning.Verdict == outcome.Unknown || !endsWithout(c.AllRunning, outcome.Finding{Rule: e.Rule}) {
-		return false
+	if control.isConclusive() {
+		stoppedEarly.takeBack(r.out, isGone)
+	} else if r.hasEntry(isGone) {
+		r.leaveUndecided(isGone)
 	}
-	return !slices.ContainsFunc(c.AllRunning.Ledger, func(other recorded.Entry) bool { return other.Rule == e.Rule && isOpen(other) })
+	r.noteFailure(control)
 }

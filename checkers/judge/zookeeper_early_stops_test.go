@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -49,7 +50,7 @@ func TestOnlyWhatMayLackAStoppedClientGetsAControlRun(t *testing.T) {
 		"a peer":                  {peer.at(20).breaks(programs.LeaderElected, 1, "/a"), false},
 		"one that has only begun": {stopsSecond("create", "/members/2").breaks(programs.LeaderElected, 1, "/a"), true},
 	} {
-		assert.Equal(t, c.want, FollowsEarlyStop(c.out), name)
+		assert.Equal(t, c.want, slices.ContainsFunc(c.out.Ledger, isAfterStop), name)
 	}
 }
 
@@ -57,18 +58,21 @@ func TestAnEarlyStopExcusesWhatTheControlRunLacks(t *testing.T) {
 	vacant := func() *outcome.Outcome {
 		return stopsSecond("setData", "/plan").breaks(programs.LeaderElected, 1, "/a")
 	}
-	reviewed := func(c Controls) *outcome.Outcome {
-		out := vacant()
-		Review(out, c)
-		return out
+	reviewed := func(control *outcome.Outcome) *outcome.Outcome {
+		return conclude(Subject{Outcome: vacant(), IsWhole: true}, BeforeAudits, func(Question) Answer { return Answer{Outcome: control} })
 	}
-	excused := reviewed(Controls{AllRunning: &outcome.Outcome{Verdict: outcome.Pass}})
+	recalled := func(saved *outcome.Outcome) outcome.Verdict {
+		out := vacant()
+		Recall(out, saved)
+		return out.Verdict
+	}
+	excused := reviewed(&outcome.Outcome{Verdict: outcome.Pass})
 	assert.Equal(t, outcome.Pass, excused.Verdict)
 	assert.Empty(t, excused.Findings())
 	assert.Equal(t, "stopped-early", Excuses(excused.Ledger...)[0].Name)
-	assert.Equal(t, outcome.Pass, reviewed(Controls{Original: excused}).Verdict, "a saved history is judged alike")
+	assert.Equal(t, outcome.Pass, recalled(excused), "a saved history is judged alike")
 
-	assert.Equal(t, outcome.Fail, reviewed(Controls{AllRunning: vacant()}).Verdict)
-	assert.Equal(t, outcome.Fail, reviewed(Controls{AllRunning: &outcome.Outcome{Verdict: outcome.Unknown}}).Verdict)
-	assert.Equal(t, outcome.Fail, reviewed(Controls{Original: vacant()}).Verdict)
+	assert.Equal(t, outcome.Fail, reviewed(vacant()).Verdict)
+	assert.Equal(t, outcome.Unknown, reviewed(&outcome.Outcome{Verdict: outcome.Unknown}).Verdict)
+	assert.Equal(t, outcome.Fail, recalled(vacant()))
 }

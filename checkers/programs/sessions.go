@@ -25,6 +25,7 @@ const (
 // checkSessions checks that each ZooKeeper client gets a session and comes to rest, from when the service answers again
 // to the end of the settle time.
 func checkSessions(x *run, r *checkers.Result) {
+	checkRepeats(x, r)
 	up := x.serviceBack()
 	for _, g := range x.Processes {
 		connections := 0

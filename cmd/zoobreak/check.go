@@ -10,6 +10,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/isolation"
 	models "github.com/zoobreak/zoobreak/checkers/jepsenmodels"
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/checkers/rulebook"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
@@ -139,7 +140,7 @@ func (r *recorded) check(c *cobra.Command, judges []checkers.Checker) error {
 			o.Checks = append(o.Checks, x)
 		}
 	}
-	o.Settle(0)
+	judge.Settle(o, judge.Needs{})
 	if o.Verdict == outcome.Vacuous {
 		o.Reason = "it contains nothing that " + asked(judges) + " can check"
 	}

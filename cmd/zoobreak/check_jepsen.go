@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/checkers/jepsenmodels"
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history/edn"
 	"github.com/zoobreak/zoobreak/history/jepsen"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -38,7 +39,8 @@ func (r *recorded) checkJepsen(c *cobra.Command, f checkFlags) error {
 		return r.notUnderstood(c, cmp.Or(r.otherWorkload(f), report.NotUnderstood))
 	}
 	o := &outcome.Outcome{Checks: append([]outcome.Check{}, report.Checks...), Ops: r.operations()}
-	if o.Settle(0); o.Verdict == outcome.Vacuous && len(h.Ops) == 0 {
+	judge.Settle(o, judge.Needs{})
+	if o.Verdict == outcome.Vacuous && len(h.Ops) == 0 {
 		o.Reason = "it has no client operations"
 	}
 	if o.Verdict == outcome.Fail && f.keys == nil && passesWithKeys(asRead, f) {
@@ -58,7 +60,7 @@ func passesWithKeys(ops []jepsen.Op, f checkFlags) bool {
 		return false
 	}
 	o := &outcome.Outcome{Checks: report.Checks}
-	o.Settle(0)
+	judge.Settle(o, judge.Needs{})
 	return o.Verdict == outcome.Pass
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/zoobreak/zoobreak/checkers/isolation"
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/checkers/transactions"
 	"github.com/zoobreak/zoobreak/history/jepsen"
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -99,7 +100,7 @@ func (r *recorded) checkTransactions(c *cobra.Command, h *jepsen.ListAppend, ask
 		r.notes = append(r.notes, notesOnPass(found, h.Untimed)...)
 	}
 	o := &outcome.Outcome{Checks: []outcome.Check{check}, Ops: operations}
-	o.Settle(0)
+	judge.Settle(o, judge.Needs{})
 	return r.report(c, o)
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/internal/testkit/slowtest"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/spec"
@@ -76,8 +77,8 @@ func TestAReplayNoticesAnEditThatACacheHides(t *testing.T) {
 
 	s, err := spec.ReadWithClients(filepath.Join(dir, "s.yaml"))
 	require.NoError(t, err)
-	var open scenarios.Questions
-	once, _ := scenarios.Run(s, s.Draw(1), scenarios.Options{Questions: &open})
+	var open judge.OpenPoints
+	once, _ := scenarios.Run(s, s.Draw(1), scenarios.Options{Open: &open})
 	require.Empty(t, once.Findings(), "one run does not see the edit")
 	require.NotNil(t, open.Cache)
 	direct, _ := scenarios.Run(s, s.Draw(1), scenarios.Options{})

@@ -33,6 +33,10 @@ const (
 	NotReadyAgain history.FactKind = "server.not-ready"
 )
 
+// RestAwaited says that the programs have run on since Guest.Since, because one kept repeating a write. Guest.Group.Count such
+// writes at the end of that time are far more than a run without faults has.
+const RestAwaited history.FactKind = "rest.awaited"
+
 // Retired says that Client never starts again, because a deploy has started another instance in its place. It has stopped before.
 const Retired history.FactKind = "process.retired"
 

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/card"
 	"github.com/zoobreak/zoobreak/hunt/codecov"
@@ -22,10 +23,8 @@ import (
 type Result struct {
 	Answer
 	Planning `json:"planning,omitzero"`
-	// Questions are what the run leaves to control runs.
-	Questions scenarios.Questions `json:"questions,omitzero"`
-	// Variation is that of the run, if a control run counts in place of the first.
-	Variation scenarios.Variation `json:"-"`
+	// Open is what the run leaves to control runs.
+	Open judge.OpenPoints `json:"questions,omitzero"`
 	// FailedControls are the control runs of a run of a seed that have findings to report. The seed judges their plans too.
 	FailedControls []FailedControl `json:"-"`
 	// KilledGuests says that a failing run has ended an incarnation of a Go function.

@@ -41,7 +41,7 @@ var (
 	FinalAudit = Purpose{Name: "final-audit", Process: NewProcess, Follow: Controls}
 	Defect     = Purpose{Name: "defect", Process: NewProcess, Follow: Controls, Late: finishes}
 	Control    = Purpose{Name: "control", Process: NewProcess, Follow: Nothing, Late: finishes}
-	Rerun      = Purpose{Name: "control", Follow: Nothing, Late: finishes}                                        // answers one of scenarios.Questions
+	Rerun      = Purpose{Name: "control", Follow: Nothing, Late: finishes}                                        // answers the judge in its first stage
 	AwaitExit  = Purpose{Name: "control", Follow: Nothing, Late: finishes, Process: CleanProcess}                 // waits for an exit, in place of SIGKILL
 	OneVersion = Purpose{Name: "version", Follow: Nothing, Late: finishes, Process: CleanProcess, Reuse: IfExact} // the same deploy, with one version or no surge
 	Habits     = Purpose{Name: "habits", Process: CleanProcess, Reuse: Always, Follow: Nothing, Late: finishes}

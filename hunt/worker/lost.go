@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/traceback"
@@ -58,7 +59,7 @@ func lost(q trial.Trial, c *child) *outcome.Outcome {
 		_, f.Stack = traceback.Parse(c.stderr.String())
 	}
 	o := &outcome.Outcome{Scenario: q.Of.Name, Seed: label(q), Checks: []outcome.Check{failedCheck(f)}, Faults: []outcome.FaultCount{}, Plan: q.Plan}
-	o.Settle(0)
+	judge.Settle(o, judge.Needs{})
 	return o
 }
 

@@ -3,6 +3,7 @@ package worker
 import (
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/traceback"
@@ -32,6 +33,6 @@ func crashedFromOutside(q trial.Trial, stderr string) *outcome.Outcome {
 func undecided(q trial.Trial, l history.Limit) *outcome.Outcome {
 	check := outcome.Check{Name: "worker", Findings: []outcome.Finding{}, Reason: l.Error()}
 	o := &outcome.Outcome{Scenario: q.Of.Name, Seed: label(q), Checks: []outcome.Check{check}, Faults: []outcome.FaultCount{}, Plan: q.Plan, EndedBy: &l}
-	o.Settle(0)
+	judge.Settle(o, judge.Needs{})
 	return o
 }

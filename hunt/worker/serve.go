@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/codecov"
@@ -35,7 +36,7 @@ func (m Monitor) judge(out *outcome.Outcome, log *history.Log) {
 	}
 	placeAssertions(f, log)
 	out.Checks = slices.Insert(out.Checks, 0, failedCheck(*f))
-	out.Verdict, out.Reason = outcome.Fail, ""
+	judge.Settle(out, judge.Needs{})
 }
 
 // placeAssertions pairs the failed assertions of a Go test with the facts that have their processes and times. F has the whole
@@ -158,7 +159,7 @@ func serveOne(q request, answers *json.Encoder, find func(string) (*scenarios.Sc
 		answers.Encode(answer{Slow: true})
 	}
 	if q.Mode == trial.SecondRun {
-		scenarios.Run(s, plan, scenarios.Options{Questions: new(scenarios.Questions)}) // nobody needs its verdict
+		scenarios.Run(s, plan, scenarios.Options{Open: new(judge.OpenPoints)}) // nobody needs its verdict
 	}
 	r := &servedRun{request: q, scenario: s, plan: plan, answers: answers, monitor: monitor, kept: kept}
 	return r.run()

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/card"
@@ -28,13 +29,13 @@ type servedRun struct {
 	monitor  Monitor
 	kept     *workerState
 
-	observed  patterns.Observation
-	questions scenarios.Questions
-	evidence  *history.Log // nil unless the run is complete
-	cost      trial.Cost
-	judging   stopwatch
-	asked     map[string]bool
-	between   codecov.Hits
+	observed patterns.Observation
+	open     judge.OpenPoints
+	evidence *history.Log // nil unless the run is complete
+	cost     trial.Cost
+	judging  stopwatch
+	asked    map[string]bool
+	between  codecov.Hits
 }
 
 // run answers as soon as the run is judged, which is before its guests are wound down. It reports whether they all ended.
@@ -77,7 +78,7 @@ func (r *servedRun) options() scenarios.Options {
 		Hasty:        q.Mode == trial.Hasty,
 		Resets:       resets[q.Mode],
 		Variation:    q.Variation,
-		Questions:    &r.questions,
+		Open:         &r.open,
 		Ended:        func() { r.judging.lap() },
 		Checked:      func() { r.cost.Checks = r.judging.lap() },
 		Second:       r.keepEvidence,
@@ -113,12 +114,12 @@ func (r *servedRun) answer(out *outcome.Outcome) answer {
 	out.Settings = r.scenario.StoredSettings()
 	a := answer{Inputs: r.kept.inputs.addInputs(r.evidence)}
 	a.Answer = trial.Answer{Outcome: out, Hardest: card.Hardest(r.evidence, out), Asked: sorting.Keys(r.asked)}
-	a.Questions = r.questions
+	a.Open = r.open
 	a.Snapshot, a.Startups = r.kept.snapshots.TakeUse(), r.kept.snapshots.Startups()
 	if r.evidence != nil {
 		r.addEvidence(&a)
 	}
-	mayFail := len(out.Findings()) > 0 || len(r.questions.Logged) > 0 // a control run can turn a logged error into a finding
+	mayFail := len(out.Findings()) > 0 || len(r.open.Logged) > 0 // a control run can turn a logged error into a finding
 	if mayFail && (q.Keep.Has(trial.Sample) || q.Keep.Has(trial.Clues)) && r.scenario.HasGuests() {
 		a.Clues = shrink.ReadCluesOfAnyRun(r.plan.Faults, cmp.Or(r.evidence, out.History), out)
 	}

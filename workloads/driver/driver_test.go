@@ -189,8 +189,8 @@ func (w *world) verdict(t *testing.T) (broken []string, undecided string) {
 		c := checker.Check(l)
 		if c.NeverWorked != "" { // no other run shows that the call can work
 			out := &outcome.Outcome{Checks: []outcome.Check{c}}
-			judge.BlameWorkload(out)
-			c = out.Checks[0]
+			concluded, _ := judge.Ask(judge.Subject{Outcome: out}, judge.BeforeAudits, func(judge.Question) (judge.Answer, error) { return judge.Answer{}, nil })
+			c = concluded.Outcome.Checks[0]
 		}
 		for _, f := range c.Findings {
 			broken = append(broken, strings.TrimSuffix(f.Rule+": "+f.Headline, ": "))

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/checkers/properties"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/hunt/trial"
@@ -27,7 +28,7 @@ type audit struct {
 
 	processAudit
 
-	secondStart *[]outcome.Finding // nil until panicsOfSecondStart has been asked
+	starts map[judge.Change]trial.Result // the answers about the first and the second start, which hold for all plans
 }
 
 // Isolation says why each run of a scenario gets its own process.

@@ -2,7 +2,7 @@
 //
 // A Runner applies the table of purposes to each trial. It alone reuses results, counts runs, charges budgets and refuses trials
 // after a halt. The result of a trial is defined as its result in a new process, so the runner also makes the audits and the
-// control runs that a result needs. They are in one list, and what they show goes to the judge.
+// control runs that a result needs. The judge asks for the latter, and alone rules on what they show.
 //
 // Owns: that, and what the audits have learned of each scenario.
 //

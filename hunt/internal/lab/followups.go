@@ -1,8 +1,8 @@
 package lab
 
 import (
+	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/hunt/trial"
-	"github.com/zoobreak/zoobreak/scenarios"
 )
 
 // made is a trial with its result so far.
@@ -25,23 +25,11 @@ var followUps []followUp
 func init() { // they call Run, which reads the list
 	followUps = []followUp{
 		{trial.Nothing, probeWorkers},
-		{trial.Nothing, answering(scenarios.ControlTasks)},
-		{trial.Nothing, answering(scenarios.ControlCache)},
-		{trial.Nothing, controlLogged},
-		{trial.Controls, controlLimits},
-		{trial.Controls, controlPanics},
-		{trial.Controls, controlStops},
-		{trial.Controls, controlWorkload},
-		{trial.Controls, controlHabits},
-		{trial.Controls, controlReturns},
-		{trial.Controls, controlStalls},
-		{trial.Controls, controlVariables},
-		{trial.Controls, controlVersions},
+		{trial.Nothing, asking(judge.OfEveryRun)},
+		{trial.Controls, asking(judge.BeforeAudits)},
 		{trial.Audits, auditReuse},
 		{trial.Audits, auditSaved},
-		{trial.Audits, confirmAccepted},
-		{trial.Audits, controlPauses},
-		{trial.Audits, controlGrace},
+		{trial.Audits, asking(judge.AfterAudits)},
 	}
 }
 

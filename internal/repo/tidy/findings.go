@@ -7,27 +7,42 @@ import (
 	"strings"
 )
 
-// judgePackage alone may remove a finding or change its class. All other code only adds findings and checks.
+// judgePackage alone may remove a finding, change its class, or set the verdict of a run. All other code only adds findings and checks.
 const judgePackage = "checkers/judge"
 
-// checkFindings complains about each assignment that can remove a finding or a line of the ledger, or change a class.
+// checkFindings complains about each assignment that can remove a finding or a line of the ledger, or change a class or a verdict.
 func checkFindings(t *Typed) (all []Complaint) {
 	complain := func(n ast.Node, what string) {
 		all = append(all, Complaint{t.Fset.Position(n.Pos()).String(), "findings", "only the judge may " + what + ": add a row to its table"})
 	}
 	for _, file := range t.Files {
 		ast.Inspect(file, func(n ast.Node) bool {
-			if n, ok := n.(*ast.AssignStmt); ok {
+			switch n := n.(type) {
+			case *ast.AssignStmt:
 				for i, target := range n.Lhs {
-					if t.holdsFindings(target) && !onlyAdds(target, n.Rhs[min(i, len(n.Rhs)-1)]) {
+					if t.isOfRun(target, "Verdict") || t.holdsFindings(target) && !onlyAdds(target, n.Rhs[min(i, len(n.Rhs)-1)]) {
 						complain(n, "overwrite "+types.ExprString(target))
 					}
+				}
+			case *ast.CallExpr:
+				if t.isOfRun(n.Fun, "Settle") {
+					complain(n, "settle a run")
 				}
 			}
 			return true
 		})
 	}
 	return all
+}
+
+// isOfRun reports whether an expression selects a field or a method of an outcome, from outside its package.
+func (t *Typed) isOfRun(e ast.Expr, name string) bool {
+	selector, ok := e.(*ast.SelectorExpr)
+	if !ok || selector.Sel.Name != name || t.Files[0].Name.Name == "outcome" {
+		return false
+	}
+	receiver := t.Info.TypeOf(selector.X)
+	return receiver != nil && strings.HasSuffix(receiver.String(), "history/outcome.Outcome")
 }
 
 func (t *Typed) holdsFindings(e ast.Expr) bool {

@@ -31,6 +31,9 @@ func TestWhatCountsAsRemovingAFinding(t *testing.T) {
 		"c.Findings[0].Detail = `more`":            false,
 		"o.Checks = append(o.Checks[:0], c)":       true,
 		"c.Reason, c.Findings = ``, nil":           true,
+		"o.Verdict = outcome.Pass":                 true,
+		"o.Settle(0)":                              true,
+		"c.Settle()":                               false,
 		"o.Checks[0] = c":                          true,
 		"c.Findings[0].Class = outcome.Limitation": true,
 	} {

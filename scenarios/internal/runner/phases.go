@@ -41,6 +41,7 @@ func (w *world) phases() []phase {
 			d.ConfirmLeaks,
 			w.awaitHabits,
 		}},
+		{"rest", guests && w.options.Repeats > 0, []step{w.awaitRest}},
 		{"converge", guests, []step{d.AwaitRestarts, instant(w.stopContenders), w.awaitDeclarations, w.awaitProgress, d.ConfirmLeaks}},
 		{"stop clients", guests, []step{d.AwaitRestarts, instant(w.stopClients), w.awaitReturn, w.awaitFinalRead, w.sinceStop(d.AwaitExits)}},
 		{"recover", guests, []step{w.awaitLateGoProbe, w.sinceStop(d.SettleServers)}},

@@ -32,6 +32,7 @@ type Options struct {
 	Snapshots                                 *tape.Cache
 	Shared                                    time.Duration
 	Observing                                 Observing
+	Repeats                                   int // see scenarios.Variation
 
 	Memory Memory // nil: nothing is watched
 	Resets Resets
@@ -218,7 +219,7 @@ func newOutcome(s *resolved.Scenario, p *resolved.Plan) *outcome.Outcome {
 func failed(s *resolved.Scenario, p *resolved.Plan, c outcome.Check) *outcome.Outcome {
 	out := newOutcome(s, p)
 	out.Checks = append(out.Checks, c)
-	out.Settle(0)
+	judge.Settle(out, judge.Needs{})
 	return out
 }
 

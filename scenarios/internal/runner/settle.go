@@ -18,6 +18,17 @@ import (
 // stopContenders stops the clients that ran on only to show whether a lock makes progress.
 func (w *world) stopContenders() { w.stopUnneeded(guestchecks.Candidates) }
 
+// awaitRest gives programs that write ten times as often as usual the time to work off all that the faults have held up.
+func (w *world) awaitRest() error {
+	const least = 30 * time.Second
+	since := w.now()
+	if err := w.pass(max(least, w.plan.Duration/4)); err != nil {
+		return err
+	}
+	w.log.Fact(history.Fact{Kind: factkind.RestAwaited, At: w.now(), Guest: &history.Guest{Since: since, Group: &history.Group{Count: w.options.Repeats}}})
+	return nil
+}
+
 func (w *world) stopClients() {
 	for _, g := range w.guests {
 		g.Stop()

@@ -3,35 +3,11 @@ package lab
 import (
 	"slices"
 
-	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/trial"
 )
-
-// Many programs reach a limit of the simulator in every run and do not need what it denies them, as one that fails to
-// open a socket for metrics. Such a limit must not hide their bugs. So a failure that a limit can explain is compared
-// with control runs, which have no faults.
-
-// limitControls is how many are tried. They differ in timing, because a race can also show without any fault.
-const limitControls = 2
-
-func controlLimits(r *Runner, m made) (trial.Result, error) {
-	out := m.Result.Outcome
-	if out == nil || m.Saved != nil || !judge.MayClear(out) {
-		return m.Result, nil
-	}
-	plan, err := r.withoutFaults(m.Trial)
-	for i := 0; i < limitControls && plan != nil && err == nil && judge.MayClear(out); i++ {
-		plan.Noise[0].Key++
-		var control *outcome.Outcome
-		if control, err = r.Outcome(m.Of.Trial(trial.Control, plan, 0)); err == nil {
-			judge.Review(out, judge.Controls{WithoutFaults: control})
-		}
-	}
-	return m.Result, err
-}
 
 // CheckSetup returns a *history.SetupError if the outcome of a trial shows a mistake in how a program is run. If a
 // fault can explain it too, a run without the faults decides.
