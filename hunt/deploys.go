@@ -51,7 +51,8 @@ func (f *Found) compareOverlap(r *lab.Runner) {
 	if err != nil {
 		return
 	}
-	note := "The failure needs the overlap: a deploy starts the new instance on a new host, beside the old one. If yours never do, set without=surge."
+	note := "The failure needs the overlap, or the new host: a deploy starts the new instance on another host, beside the old one. " +
+		"If yours stop the old one first and keep its address, set without=surge."
 	if _, found := out.Find(f.Finding.Signature); found {
 		note = "The failure does not need the overlap: the plan also shows it if each instance ends before the next starts."
 	}

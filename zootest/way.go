@@ -164,12 +164,18 @@ func (h *goTest) lacksFormOf(r *hunt.Repro) bool {
 	return wereProcesses && h.noProcesses != nil
 }
 
-// describeWay returns the line of a pass whose runs with kills had processes.
+// describeWay returns the line of a pass that says what its kills did to the package variables that the runs change.
 func (h *goTest) describeWay() []string {
-	if h.second == nil || len(h.changed.Variables) == 0 || h.changed.IsShared() || h.settings.NoFaults || h.settings.Omits(settings.Kills) {
+	variables := strings.Join(h.changed.Variables, ", ")
+	switch {
+	case variables == "" || h.settings.Processes || h.settings.NoFaults || h.settings.Omits(settings.Kills):
+		return nil
+	case h.changed.IsShared():
+		return []string{"Not tested: that a restart resets " + variables + ". The clients share memory, so they stayed in one process."}
+	case h.second == nil:
 		return nil
 	}
-	return []string{"Seeds with kills also ran with each client in a process of its own, because a restart resets " + strings.Join(h.changed.Variables, ", ") + "."}
+	return []string{"Seeds with kills also ran with each client in a process of its own, because a restart resets " + variables + "."}
 }
 
 // notShared returns that line of a pass, if the clients were processes.

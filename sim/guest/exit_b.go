@@ -9,6 +9,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/sim/exact"
+	"github.com/zoobreak/zoobreak/sim/host/machine/record"
 )
 
 func init() {
@@ -33,16 +34,25 @@ func exits(code int) {
 		return
 	}
 	if !p.over() {
-		p.post(0, exitRequest{code, takeCallers()})
+		p.post(0, exitRequest{code, takeCallers(), p.lastLine()})
 		<-p.b.tornDown
 	}
 	runtime.Goexit()
+}
+
+// lastLine returns what the incarnation has logged or printed last.
+func (p *Process) lastLine() record.Printed {
+	if last := p.said.Load(); last != nil {
+		return *last
+	}
+	return record.Printed{}
 }
 
 // exitRequest stops all goroutines of a process, until its supervisor kills it in the same instant.
 type exitRequest struct {
 	code int
 	from callers
+	last record.Printed // when it called os.Exit: other goroutines may log until the driver stops them
 }
 
 func (r exitRequest) apply(p *Process) {
@@ -51,7 +61,7 @@ func (r exitRequest) apply(p *Process) {
 	}
 	p.hasExited = true
 	exact.Pause(p.number)
-	x := Exit{Code: r.code, Breaks: p.breaks, LastLine: p.machine.Record.LastLine(), Stack: sites(fromCaller(r.from.frames()))}
+	x := Exit{Code: r.code, Breaks: p.breaks, LastLine: r.last, Stack: sites(fromCaller(r.from.frames()))}
 	x.WasTold, x.Record = !p.Running(), p.machine.Record
 	p.spec.Exits(x)
 }

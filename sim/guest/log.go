@@ -14,7 +14,15 @@ import (
 
 // Printf logs a line into the history. Its signature fits the logger interface of most client libraries.
 func (p *Process) Printf(format string, args ...any) {
-	p.record(record.Output{Line: fmt.Sprintf(format, args...)})
+	p.record(p.say(fmt.Sprintf(format, args...)))
+}
+
+// say returns the request to log a line of the program, which is the reason of an exit that follows.
+func (p *Process) say(line string) record.Output {
+	if Exact && p.own == nil && !p.over() {
+		p.said.Store(&record.Printed{Line: line, At: p.b.now()})
+	}
+	return record.Output{Line: line}
 }
 
 // Logger returns a logger whose records, of every level, go where the lines of Printf go.
@@ -42,7 +50,7 @@ type output struct {
 // its logger, which may be everybody's.
 func (o output) Write(b []byte) (int, error) {
 	line := o.prefix + strings.TrimSuffix(string(b), "\n")
-	if !o.p.offer(record.Output{Line: line}) {
+	if !o.p.offer(o.p.say(line)) {
 		runtime.Goexit()
 	}
 	return len(b), nil

@@ -96,6 +96,7 @@ type Process struct {
 	lent         lentSockets
 	files        *guestfs.Session // nil: it uses the real files
 	syncs        syncs
+	said         atomic.Pointer[record.Printed] // its last line, in the order of the program and not of the history
 
 	transport atomic.Value // its copy of http.DefaultTransport, once it has used that
 

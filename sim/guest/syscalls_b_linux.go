@@ -52,6 +52,7 @@ func (p *Process) notePrinted(call exact.Syscall) {
 	text := make([]byte, size)
 	copy(text, unsafe.Slice((*byte)(call.Pointer(1)), size))
 	w := &printed{Printed: record.Printed{Line: strings.TrimSuffix(string(text), "\n"), At: p.b.now()}, process: p}
+	p.said.Store(&record.Printed{Line: w.Line, At: w.At})
 	for {
 		if w.earlier, w.length = p.b.printed.latest.Load(), 1; w.earlier != nil {
 			w.length += w.earlier.length

@@ -31,18 +31,19 @@ type world struct {
 	service    Service
 	deployment *deployment.Deployment
 
-	bubble       *guest.Bubble  // nil without in-process guests
-	cleanups     *gotest.Run    // nil outside the worker of a Go test
-	memory       outcome.Memory // what its guests have changed so far
-	runtimes     []openRuntime  // one for each kind of guest in the world
-	guests       []*guestClient
-	guestServers []guestServer
-	delays       []*delays.Host
-	guestProbe   deployment.Guest // nil: the probe is built in, or there is none
-	clients      []builtInClient
-	programs     *programs // what the built-in clients run, if they run any
-	probe        *sim.Process
-	writers      writers
+	bubble          *guest.Bubble  // nil without in-process guests
+	cleanups        *gotest.Run    // nil outside the worker of a Go test
+	memory          outcome.Memory // what its guests have changed so far
+	hasStoppedGuest bool
+	runtimes        []openRuntime // one for each kind of guest in the world
+	guests          []*guestClient
+	guestServers    []guestServer
+	delays          []*delays.Host
+	guestProbe      deployment.Guest // nil: the probe is built in, or there is none
+	clients         []builtInClient
+	programs        *programs // what the built-in clients run, if they run any
+	probe           *sim.Process
+	writers         writers
 
 	tape        *tape.Session    // nil without snapshots
 	startup     *startupRequests // nil after the branch

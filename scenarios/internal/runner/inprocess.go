@@ -140,11 +140,18 @@ func (g *inProcessGuest) Start(ops []workloads.Op) {
 func (g *inProcessGuest) Clocks() sim.Clocks { return g.process.Clock() }
 func (g *inProcessGuest) Alive() bool        { return g.process.Alive() }
 func (g *inProcessGuest) Declares() bool     { return g.process.Declares() }
-func (g *inProcessGuest) Stop()              { g.process.Stop() }
 func (g *inProcessGuest) Hold()              { g.process.Hold() }
 func (g *inProcessGuest) Unhold()            { g.process.Unhold() }
 func (g *inProcessGuest) Pause()             { g.process.Pause() }
 func (g *inProcessGuest) Resume() int        { return g.process.Resume() }
+
+func (g *inProcessGuest) Stop() {
+	if !g.w.hasStoppedGuest {
+		g.w.hasStoppedGuest = true
+		g.w.noteMemory(false)
+	}
+	g.process.Stop()
+}
 
 func (g *inProcessGuest) Kill() {
 	g.process.Kill()

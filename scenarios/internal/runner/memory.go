@@ -25,7 +25,8 @@ const (
 	ResetAlways
 )
 
-// noteMemory is called at each kill and at the end, because a variable may have its first value again later.
+// noteMemory is called at each kill, at a failed assertion, before the first stop and at the end, because a variable may have
+// its first value again later.
 func (w *world) noteMemory(atKill bool) {
 	if w.options.Memory == nil {
 		return

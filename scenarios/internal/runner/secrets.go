@@ -146,6 +146,7 @@ func (w *world) testFailed() func() bool {
 			return false
 		}
 		w.learnVariables()
+		w.noteMemory(false)
 		return true
 	}
 }

@@ -48,7 +48,6 @@ func (r *Recorder) keepLine(o Output, at clock.Instant) {
 	op.Call, op.Return = log.Next(), log.Next()
 	r.output.keep(log, op, r.cfg.Lines)
 	if o.Source != history.FromSimulator {
-		r.output.last = Printed{o.Line, at}
 		r.watchForStorm(o.Line, at)
 	}
 }
@@ -57,11 +56,7 @@ func (r *Recorder) keepLine(o Output, at clock.Instant) {
 type output struct {
 	slots []history.Handle
 	count int // of all lines, kept or not
-	last  Printed
 }
-
-// LastLine returns what the process has logged or printed last.
-func (r *Recorder) LastLine() Printed { return r.output.last }
 
 func (o *output) keep(log *history.Log, op history.Op, limit int) {
 	if o.count < limit {

@@ -27,7 +27,7 @@ SETTINGS = {
     "thorough": (
         "", "make every seed strong"),
     "without": (
-        "names", "leave out kills, pauses or thorough, or a kind of fault such as graceful, rollback or expire"),
+        "names", "leave out kills, pauses, thorough or surge, or a kind of fault such as graceful, rollback or expire"),
     "longest-outage": (
         "time", "the longest that a fault lasts; giving up within it is a finding"),
     "no-faults": (
