@@ -10,8 +10,11 @@ import (
 	"github.com/zoobreak/zoobreak/sim/host/container"
 )
 
-// Secrets returns those of a scenario, with the ones that a run has found in its arguments. The outcome may be nil.
+// Secrets returns those of a scenario, with the ones that a run has found in its arguments. Either may be nil.
 func Secrets(s *Scenario, out *outcome.Outcome) *secret.Set {
+	if s == nil {
+		return nil
+	}
 	if out == nil {
 		return s.secrets()
 	}

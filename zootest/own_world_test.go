@@ -40,6 +40,7 @@ func exitsInANewSession(words string) func(*testing.T) {
 					case first == 0:
 						first = conn.SessionID()
 					case first != conn.SessionID():
+						log.Print("send loop terminated") // this reaches the history after the words do
 						log.Fatal(words)
 					}
 				}

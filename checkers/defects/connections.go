@@ -1,6 +1,7 @@
 package defects
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -50,9 +51,9 @@ func (s *symptom) watchedToTheEnd(view *history.Fact) bool {
 	return w == nil || w.Fired == nil || heard.Sub(w.Fired.At) <= atOnce
 }
 
-// finalLookup returns the last failed lookup of a process that has not dialed since, and has had at most two rounds of them: that of
-// its client, and that of a new one in its place. A kazoo without the defect tries again, until its user stops it or its user's retry
-// policy ends.
+// finalLookup returns the last failed lookup of a process that has not dialed since, and has had at most two whole rounds of them:
+// that of its client, and that of a new one in its place. A kazoo without the defect tries again, until its user stops it or its user's
+// retry policy ends.
 func (s *symptom) finalLookup(client int, by uint64) (last *history.Op) {
 	var dialed uint64
 	for i := range s.Facts {
@@ -75,6 +76,9 @@ func (s *symptom) finalLookup(client int, by uint64) (last *history.Op) {
 			lookups[match[1]]++
 			last = op
 		}
+	}
+	if rounds := slices.Collect(maps.Values(lookups)); len(slices.Compact(rounds)) > 1 {
+		return nil // the last round was cut short
 	}
 	injected := func(f held.Fault) bool { return f.Is("dnsfail") && f.Hits(client) && f.On.Seq < last.Call }
 	if last == nil || !slices.ContainsFunc(s.Faults(), injected) { // otherwise the name is wrong

@@ -378,6 +378,24 @@ func TestServersMustComeToAgree(t *testing.T) {
 	}
 }
 
+func TestOnlyAStandbyMayAnswerNoRead(t *testing.T) {
+	for standbys, want := range map[bool][]string{false: {"replicas-agree at db2"}, true: nil} {
+		kind := set
+		kind.Standbys = standbys
+		w := play(t, kind, func(x exchange) string {
+			if x.host == "db2" && x.call == "read" {
+				return x.id + " unknown MASTERDOWN"
+			}
+			return x.correct()
+		})
+		var subjects []string
+		for _, warning := range (workload.Run{Workload: kind, State: w.State}).Warnings() {
+			subjects = append(subjects, warning.Subject)
+		}
+		assert.Equal(t, want, subjects)
+	}
+}
+
 func TestTheHistoryHasTheServerThatAnswered(t *testing.T) {
 	for _, op := range play(t, set, func(x exchange) string { return x.correct() }).Log.Ops {
 		if op.Client > 0 {
