@@ -72,11 +72,11 @@ func (x *plannedSeed) judgeAll() (runs []judgedRun, decidedAfter int) {
 			runs = withFirstAhead(runs)
 		}
 		decides := x.config.decides(run, t.IsFirst())
-		if !decides && len(run.controls) > 0 {
+		if len(run.controls) > 0 && !x.config.decides(run, false) { // the failure of a control run may be why it has no verdict
 			if run, x.err = x.judgeControl(run); x.err != nil {
 				break
 			}
-			runs, decides = append(runs, run), x.config.decides(run, false)
+			runs, decides = append(runs, run), decides || x.config.decides(run, false)
 		}
 		if decides {
 			decidedAfter = cmp.Or(decidedAfter, len(runs))
