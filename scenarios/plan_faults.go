@@ -109,6 +109,9 @@ func (d *draft) setFaults(drawn patterns.Drawn) {
 	}
 	d.restrict()
 	p.lengthenTo(p.Duration + patterns.IdleTime(p.Faults))
+	if s.unknownGuests { // patterns wait for the start of the programs, which may take longer than the user's duration
+		p.Faults = slices.DeleteFunc(p.Faults, func(c fault.Clause) bool { return c.At >= p.Duration })
+	}
 }
 
 func (p *Plan) lengthenTo(duration clock.Span) {

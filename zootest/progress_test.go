@@ -56,8 +56,9 @@ func TestCtrlCReportsAndSavesTheBestPlanSoFar(t *testing.T) {
 }
 
 func TestAHuntPrintsItsProgressAndTheSeedsThatRanBeforeCtrlC(t *testing.T) {
-	t.Parallel()
-	passed, output := victim(t, t.TempDir(), "^Impatient$", "-zoobreak.seeds=101..100000")
+	slowtest.ParallelWithShortSeeds(t)
+	// The victim needs real files to send only one signal, because a second ends the test at once.
+	passed, output := victim(t, t.TempDir(), "^Impatient$", "-zoobreak.seeds=101..100000", onStockRuntime)
 	require.False(t, passed)
 	require.Regexp(t, `zoobreak: Impatient: run 1 of 99900 after \d+s(; about .* left, .*)?\n`, output)
 	require.Regexp(t, `zootest: interrupted after run \d+, with no failure in seeds 101\.\.\d+ `, output)

@@ -102,6 +102,7 @@ func init() {
 			c.ClientKills = true
 			HuntCluster(t, c)
 		}},
+		{Name: "LastsOneSecond", F: func(t *testing.T) { Hunt(t, World{Clients: 1, Duration: time.Second}, readRoot) }},
 		{Name: "RegistersTwice", F: func(t *testing.T) {
 			Hunt(t, pair, func(p *Process) {
 				expvar.NewInt("requests")
@@ -187,6 +188,11 @@ func TestStrongSeedsRestartClientsAndTheirPlansReplay(t *testing.T) {
 	}
 	withStrongSeeds(t, t.TempDir(), "RestartsFail", true, "-zoobreak.without=kills")
 	withStrongSeeds(t, t.TempDir(), "RestartsFail", true, "-zoobreak.expect=guest-panic")
+}
+
+func TestStrongSeedsFitAWorldThatIsShorterThanAStart(t *testing.T) {
+	t.Parallel()
+	withStrongSeeds(t, t.TempDir(), "LastsOneSecond", true, "-zoobreak.seeds=101..108")
 }
 
 func TestKillsThatATestAsksForAreNotDropped(t *testing.T) {
