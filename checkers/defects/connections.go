@@ -77,7 +77,7 @@ func (s *symptom) finalLookup(client int, by uint64) (last *history.Op) {
 			last = op
 		}
 	}
-	if rounds := slices.Collect(maps.Values(lookups)); len(slices.Compact(rounds)) > 1 {
+	if rounds := slices.Collect(maps.Values(lookups)); len(slices.Compact(rounds)) > 1 { //tidy:order-free all are equal or not
 		return nil // the last round was cut short
 	}
 	injected := func(f held.Fault) bool { return f.Is("dnsfail") && f.Hits(client) && f.On.Seq < last.Call }
