@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -18,7 +19,7 @@ func (set *CheckerSet) harshFaults(log *history.Log) (all []judge.Fault) {
 	}
 	for _, span := range log.FaultSpans() {
 		if long, late := set.isHarsh(span); long || late {
-			all = append(all, judge.Fault{FaultSpan: span, Late: !long})
+			all = append(all, judge.Fault{Fault: held.FaultOf(log, span), Late: !long})
 		}
 	}
 	return all

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -19,7 +19,7 @@ type replica struct {
 	*check
 	id       int
 	now      moment
-	mistimed progress.Times
+	mistimed held.Times
 	failed   bool // it has a finding, from which all later differences may follow
 	replaces bool // the program had another client before, which has ended
 

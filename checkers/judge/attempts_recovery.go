@@ -98,7 +98,7 @@ func (j *judge) addSufferings(c *caller) {
 	c.onlyZooKeeper = c.process > 0 && j.usesZooKeeper(c.process) && !j.hasDialed(c.process, false)
 	outageBegan, recovered := clock.Instant(0), clock.Instant(-1)
 	for _, f := range j.Faults() {
-		if _, possible := reaches(f.FaultSpan, c.process); onlyReorders(f) || !possible && len(f.Hit) > 0 {
+		if onlyReorders(f) || !f.MayReach(c.process) && len(f.Hit) > 0 {
 			continue
 		}
 		if f.On.At > recovered { // otherwise its library goes on backing off
@@ -179,8 +179,7 @@ func (j *judge) reconnectedAt(process int, ended, limit clock.Instant) clock.Ins
 // faultBeganBetween reports whether a later fault, which has a recovery of its own, may have reached a process.
 func (j *judge) faultBeganBetween(from, to clock.Instant, process int) bool {
 	return slices.ContainsFunc(j.Faults(), func(f held.Fault) bool {
-		_, possible := reaches(f.FaultSpan, process)
-		return possible && !onlyReorders(f) && from < f.On.At && f.On.At <= to
+		return f.MayReach(process) && !onlyReorders(f) && from < f.On.At && f.On.At <= to
 	})
 }
 

@@ -17,7 +17,7 @@ import (
 
 // Fault is one at which a program may give up.
 type Fault struct {
-	history.FaultSpan
+	held.Fault
 	// Late says that it begins after the usual duration. Otherwise it is a long outage.
 	Late bool
 }
@@ -79,7 +79,10 @@ func (j *judge) mayGiveUp() bool { return len(j.run.Faults) > 0 && j.ZooKeeper }
 
 func (j *judge) excuseOf(e *entry) excuse {
 	if e.failure == nil {
-		return cmp.Or(j.bestOf(func(q quitter) proof { return j.waitedFor(e, q) }), j.leftWithLastUpdate(e))
+		if x := j.bestOf(func(q quitter) proof { return j.waitedFor(e, q) }); x.proof != none {
+			return x
+		}
+		return j.leftWithLastUpdate(e)
 	}
 	x := j.ownExcuse(*e.failure)
 	if x.proof == none && !e.failure.invariant {

@@ -30,8 +30,7 @@ func (j *judge) restarted(e *entry) decision {
 		return decision{}
 	}
 	for _, f := range j.run.Faults {
-		_, mayReach := reaches(f.FaultSpan, e.process)
-		if mayReach && !f.Late && j.bornAt(e.process, e.at) < f.On.At && f.On.At.Add(usualOutage) <= e.at && e.at <= f.End() {
+		if f.MayReach(e.process) && !f.Late && j.bornAt(e.process, e.at) < f.On.At && f.On.At.Add(usualOutage) <= e.at && e.at <= f.End() {
 			return decision{ruling: recorded.Doubted, warning: j.warning(e, excuse{proof: shown, process: e.process, at: e.at, fault: f})}
 		}
 	}

@@ -102,9 +102,8 @@ func (j *judge) afterWork(x failure, t *trouble) proof {
 // metOrdinaryFault reports whether a fault that every program must survive may have reached a process between two instants.
 func (j *judge) metOrdinaryFault(process int, from, to clock.Instant) bool {
 	return slices.ContainsFunc(j.Faults(), func(f held.Fault) bool {
-		_, possible := reaches(f.FaultSpan, process)
 		harsh := slices.ContainsFunc(j.run.Faults, func(h Fault) bool { return h.On.Seq == f.On.Seq })
-		return possible && !harsh && from < f.On.At && f.On.At <= to
+		return f.MayReach(process) && !harsh && from < f.On.At && f.On.At <= to
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/wire"
@@ -86,7 +87,7 @@ func (s *story) stalls(reads wire.Path) outcome.Finding {
 func (s *story) judged(findings ...outcome.Finding) *outcome.Outcome {
 	out := &outcome.Outcome{Checks: []outcome.Check{{Verdict: outcome.Fail, Findings: append([]outcome.Finding{}, findings...)}}}
 	s.log.End.At = s.now
-	Decide(&s.log, out, Run{Faults: []Fault{{FaultSpan: s.log.FaultSpans()[0]}}})
+	Decide(&s.log, out, Run{Faults: []Fault{{Fault: held.FaultsOf(&s.log)[0]}}})
 	return out
 }
 

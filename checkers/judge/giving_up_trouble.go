@@ -42,8 +42,7 @@ func (t *trouble) workedBefore(at clock.Instant) bool {
 }
 
 func (j *judge) troubleAt(f Fault, process int, born, to clock.Instant) *trouble {
-	hit, mayReach := reaches(f.FaultSpan, process)
-	if !mayReach {
+	if !f.MayReach(process) {
 		return nil
 	}
 	from := max(born, f.On.At)
@@ -64,7 +63,7 @@ func (j *judge) troubleAt(f Fault, process int, born, to clock.Instant) *trouble
 		}
 	}
 	if t.began == clock.Never || t.began.Sub(f.End()) > noticeTime {
-		if !hit {
+		if !f.Hits(process) {
 			return nil
 		}
 		t.began, t.back = from, min(t.back, f.End())
@@ -77,16 +76,6 @@ func (j *judge) troubleAt(f Fault, process int, born, to clock.Instant) *trouble
 
 // noticeTime is how long after a fault a client may first notice it: two thirds of the longest usual session.
 const noticeTime = 30 * time.Second
-
-// reaches reports whether a fault has selected a process, and whether it can affect it at all.
-func reaches(f history.FaultSpan, process int) (hit, possible bool) {
-	hosts := f.On.Hosts
-	if hosts == nil { // a link
-		return false, true
-	}
-	hit = slices.Contains(hosts.Clients, process) || slices.Contains(hosts.Servers, -process)
-	return hit, hit || len(hosts.Servers) > 0
-}
 
 func (j *judge) firstFailedDial(process int, from, to clock.Instant) clock.Instant {
 	for i := range j.Facts {

@@ -25,8 +25,7 @@ func (j *judge) libraryCatches(e *entry) decision {
 	// A library may back off for long after a fault. But once it is back, the error is that of a client which the program has closed.
 	isBack := j.hasBeenBack(e.process, e.at)
 	return harmless.onlyIf(slices.ContainsFunc(j.Faults(), func(f held.Fault) bool {
-		_, possible := reaches(f.FaultSpan, e.process)
-		return possible && f.On.At <= e.at && (!isBack || e.at.Add(-noticeTime) <= f.Felt)
+		return f.MayReach(e.process) && f.On.At <= e.at && (!isBack || e.at.Add(-noticeTime) <= f.Felt)
 	}))
 }
 

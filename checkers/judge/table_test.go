@@ -14,6 +14,7 @@ import (
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/factkind"
 	"github.com/zoobreak/zoobreak/history/frames"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/history/warnings"
@@ -60,7 +61,7 @@ func (s *story) suffers(kind string) *story {
 	return s
 }
 
-func (s *story) inOutage() Run { return Run{Faults: []Fault{{FaultSpan: s.log.FaultSpans()[0]}}} }
+func (s *story) inOutage() Run { return Run{Faults: []Fault{{Fault: held.FaultsOf(&s.log)[0]}}} }
 
 func TestNoRowExcusesAProgrammingError(t *testing.T) {
 	for _, message := range []string{"KeyError: 'a'", "panic: assignment to entry in nil map", "java.lang.NullPointerException"} {

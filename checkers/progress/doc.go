@@ -6,7 +6,7 @@
 //
 // Does not own: progress after the last fault (checkers.Liveness), or what a recipe may wait for (checkers/recipes).
 //
-// May import: checkers, history, history/outcome, clock, wire.
+// May import: checkers, history, history/held, history/outcome, clock, wire.
 //
 // Start reading at: Bounds, then Checker.
 package progress

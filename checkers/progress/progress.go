@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -38,7 +39,7 @@ func Rules() []checkers.Rule { return slices.Clone(rules) }
 // members, and epochs that do not run out of zxids.
 func Checker(b Bounds) checkers.Checker {
 	return checkers.New(Name, rules, func(e *checkers.Evidence, r *checkers.Result) {
-		c := &check{Disturbances: Find(e.Log, b), r: r, busy: map[int]Times{}}
+		c := &check{Disturbances: Find(e.Log, b), r: r, busy: map[int]held.Times{}}
 		if len(c.outages) == 0 {
 			return // the history has no servers
 		}
@@ -52,13 +53,13 @@ func Checker(b Bounds) checkers.Checker {
 type check struct {
 	*Disturbances
 	r    *checkers.Result
-	busy map[int]Times // see hindered
+	busy map[int]held.Times // see hindered
 }
 
 // hindered returns when the requests of a client may be delayed.
-func (c *check) hindered(client int) Times {
+func (c *check) hindered(client int) held.Times {
 	if c.busy[client] == nil {
-		c.busy[client] = Union(c.felt(client, c.detection()), c.down())
+		c.busy[client] = held.Union(c.felt(client, c.detection()), c.down())
 	}
 	return c.busy[client]
 }
@@ -77,7 +78,7 @@ func (c *check) servers() {
 			c.r.Find(Recovers, "a server has no leader", outcome.Bug, []uint64{o.first.Seq},
 				"server %d neither led nor followed from %s to %s, although no fault affected the servers; recovery may take %s", o.first.Server, gap.From, gap.To, bound)
 		}
-		follows := func(earlier outage) bool { return o.From <= after(earlier.To, c.detection()) }
+		follows := func(earlier outage) bool { return o.From <= held.After(earlier.To, c.detection()) }
 		if o.first.Kind != history.Started && !causes.Touches(o.From, o.From) && !slices.ContainsFunc(c.outages[:i], follows) {
 			c.r.Find(Stable, "a server stops serving", outcome.Bug, []uint64{o.first.Seq},
 				"server %d stopped serving at %s (%s), although no fault had affected the servers for %s", o.first.Server, o.From, o.first.Note, c.detection())
@@ -105,7 +106,7 @@ func (c *check) connections() {
 func (c *check) provoked(event *history.Op) bool {
 	return slices.ContainsFunc(c.log.Ops, func(op history.Op) bool {
 		closes := op.Name == "close" || op.Name == "addauth" && op.Status != history.OK
-		return closes && op.Client == event.Client && op.Call < event.Call && event.CallAt <= after(c.Span(&op).To, c.reply())
+		return closes && op.Client == event.Client && op.Call < event.Call && event.CallAt <= held.After(c.Span(&op).To, c.reply())
 	})
 }
 
@@ -132,7 +133,7 @@ func (c *check) requests() {
 		case op.Kind == history.Wire && (op.Status == history.OK || op.Status == history.Fail):
 			span.From, previous[op.Client] = max(span.From, previous[op.Client]), op.ReturnAt
 		case op.Kind == history.Wire && op.Status == history.Unknown && op.Name != history.Handshake:
-			span = Interval{max(op.CallAt, previous[op.Client]), op.ReturnAt}
+			span = held.Between(max(op.CallAt, previous[op.Client]), op.ReturnAt)
 		case op.Kind == history.Call:
 			bound = c.reconnect() + c.Call()
 		default:

@@ -5,6 +5,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/wire"
 )
 
@@ -17,7 +18,7 @@ const (
 
 // absence is an interval in which a running client had no connection.
 type absence struct {
-	Interval
+	held.Interval
 	first *history.Op
 }
 
@@ -34,7 +35,7 @@ func (d *Disturbances) absences() (all []absence) {
 			delete(open, op.Client)
 		}
 		if op.Name == connecting || op.Name == disconnected {
-			open[op.Client], all = len(all), append(all, absence{Interval{op.CallAt, d.Death(op)}, op})
+			open[op.Client], all = len(all), append(all, absence{held.Between(op.CallAt, d.Death(op)), op})
 		}
 	}
 	return all
@@ -51,15 +52,15 @@ func (d *Disturbances) Death(op *history.Op) clock.Instant {
 }
 
 // Span returns how long an operation lasted: until it returned, its client died, or the history ends.
-func (d *Disturbances) Span(op *history.Op) Interval {
+func (d *Disturbances) Span(op *history.Op) held.Interval {
 	if op.Return != 0 {
-		return Interval{op.CallAt, op.ReturnAt}
+		return held.Between(op.CallAt, op.ReturnAt)
 	}
-	return Interval{op.CallAt, min(d.Death(op), d.End)}
+	return held.Between(op.CallAt, min(d.Death(op), d.End))
 }
 
 // disconnected returns when a client, or any client, had no connection.
-func (d *Disturbances) disconnected(client int) (all []Interval) {
+func (d *Disturbances) disconnected(client int) (all []held.Interval) {
 	for _, a := range d.absences() {
 		if client == everyone || a.first.Client == client {
 			all = append(all, a.Interval)
@@ -69,7 +70,7 @@ func (d *Disturbances) disconnected(client int) (all []Interval) {
 }
 
 // abandoned returns when a session was still open although its client had died or given it up. Its nodes block others.
-func (d *Disturbances) abandoned() (all []Interval) {
+func (d *Disturbances) abandoned() (all []held.Interval) {
 	closed := map[wire.SessionID]clock.Instant{}
 	for i := range d.log.Facts {
 		if f := &d.log.Facts[i]; f.Kind == history.SessionClosed {
@@ -82,13 +83,13 @@ func (d *Disturbances) abandoned() (all []Interval) {
 			last[op.Session] = op
 		}
 	}
-	for session, op := range last { //tidy:order-free Union sorts them
+	for session, op := range last { //tidy:order-free held.Union sorts them
 		from := op.CallAt
 		if op.Name == connected {
 			from = d.Death(op)
 		}
 		if from != clock.Never {
-			all = append(all, Interval{from, cmp.Or(closed[session], clock.Never)})
+			all = append(all, held.Between(from, cmp.Or(closed[session], clock.Never)))
 		}
 	}
 	return all

@@ -40,7 +40,7 @@ func checkAttempts(log *history.Log, c *outcome.Check) {
 			tally.Failed = 1
 			addFailure(c, bySignature, failedAttempt(log, f))
 		}
-		if f.Kind != factkind.AttemptBegan && !judged.contain(period{f.Guest.Since, f.At}) {
+		if f.Kind != factkind.AttemptBegan && !judged.Contain(held.Between(f.Guest.Since, f.At)) {
 			tally.Excusable = 1
 		}
 		c.Properties = append(c.Properties, tally)
@@ -112,7 +112,7 @@ func nextLookAtAttempts(log *history.Log, end *history.Fact) clock.Instant {
 		return 0
 	}
 	w, calm := end.Guest.Wait, calmPeriods(log, end)
-	recovered := max(calm[len(calm)-1].from, w.Since)
+	recovered := max(calm[len(calm)-1].From, w.Since)
 	next := recovered.Add(held.DeadlineHorizon)
 	inexcusable := recovered.Add(Patience(w, w.Since.Sub(0)) + w.Recovery)
 	for _, own := range running { //tidy:order-free takes a maximum

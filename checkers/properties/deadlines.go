@@ -60,30 +60,30 @@ func deadlines(log *history.Log, end uint64) (all []*deadline) {
 func (d *deadline) limit() time.Duration { return statementOf(d.due).Limit }
 
 // counted returns how much of a period counts against the limit.
-func (d *deadline) counted(p period) time.Duration {
-	return p.length() - d.delays.Between(p.from, p.to)
+func (d *deadline) counted(p held.Interval) time.Duration {
+	return p.Length() - d.delays.Between(p.From, p.To)
 }
 
 // open returns the time for which it was due, as far as is known at an instant.
-func (d *deadline) open(now clock.Instant) period {
+func (d *deadline) open(now clock.Instant) held.Interval {
 	if d.happened != nil {
 		now = max(d.happened.At, d.due.At)
 	}
 	if d.owner != nil && d.owner.end != nil {
 		now = min(now, d.owner.end.At)
 	}
-	return period{d.due.At, now}
+	return held.Between(d.due.At, now)
 }
 
 // nextLook returns when to look at the deadlines again. It is not after the end if the run need wait for none. Programs may go
 // on stating new ones, so it waits only for those that came due until shortly after the recovery.
-func nextLook(all []*deadline, calm periods, end *history.Fact) clock.Instant {
+func nextLook(all []*deadline, calm held.Intervals, end *history.Fact) clock.Instant {
 	w := end.Guest.Wait
-	recovered := calm[len(calm)-1].from
+	recovered := calm[len(calm)-1].From
 	cutoff := max(recovered, w.Since).Add(held.DeadlineHorizon)
 	next := cutoff
 	for _, d := range all {
-		if d.happened != nil || d.due.At > cutoff || d.owner != nil && d.owner.end != nil || d.counted(d.clockRuns(calm).longest(d.open(end.At))) > d.limit() {
+		if d.happened != nil || d.due.At > cutoff || d.owner != nil && d.owner.end != nil || d.counted(d.clockRuns(calm).Longest(d.open(end.At))) > d.limit() {
 			continue
 		}
 		// Most are met long before their limit, which may be hours.
@@ -114,9 +114,9 @@ func checkDeadlines(log *history.Log, c *outcome.Check) {
 		}
 		if d.due == nil {
 			tally.Empty = 1
-		} else if longest := d.clockRuns(calm).longest(d.open(end.At)); d.isDecided(longest, unreadable) {
-			tally.Judged, tally.Longest, tally.Elapsed = 1, d.counted(longest), d.open(end.At).length()
-			if !d.clockRuns(judged).contain(period{d.due.At, d.due.At}) {
+		} else if longest := d.clockRuns(calm).Longest(d.open(end.At)); d.isDecided(longest, unreadable) {
+			tally.Judged, tally.Longest, tally.Elapsed = 1, d.counted(longest), d.open(end.At).Length()
+			if !d.clockRuns(judged).Contain(held.Between(d.due.At, d.due.At)) {
 				tally.Excusable = 1
 			}
 			if tally.Longest > d.limit() && !reported[d.name] {
@@ -139,18 +139,18 @@ func LateWhileHealthy(x *held.Index) (all []outcome.Finding) {
 	if len(stated) == 0 {
 		return nil
 	}
-	calm, healthy, unreadable := calmPeriods(x.Log, end), HealthOf(x).periods, unreadableDeadlines(x.Log, end.Seq)
+	calm, healthy, unreadable := calmPeriods(x.Log, end), HealthOf(x).times, unreadableDeadlines(x.Log, end.Seq)
 	reported := map[string]bool{}
 	for _, d := range stated {
-		reported[d.name] = reported[d.name] || d.counted(calm.longest(d.open(end.At))) > d.limit()
+		reported[d.name] = reported[d.name] || d.counted(calm.Longest(d.open(end.At))) > d.limit()
 	}
 	for _, d := range stated {
-		longest := healthy.longest(d.open(end.At))
+		longest := healthy.Longest(d.open(end.At))
 		if reported[d.name] || d.counted(longest) <= d.limit() || !d.isDecided(longest, unreadable) || d.sawKill(x, end) {
 			continue
 		}
 		f := d.missed(x.Log, longest, end)
-		f.Checker, f.Detail = within, fmt.Sprintf("From %s to %s %s.\n", longest.from, longest.to, Healthy)
+		f.Checker, f.Detail = within, fmt.Sprintf("From %s to %s %s.\n", longest.From, longest.To, Healthy)
 		slices.Sort(f.Evidence)
 		reported[d.name], all = true, append(all, f)
 	}
@@ -163,12 +163,12 @@ func (d *deadline) sawKill(x *held.Index, end *history.Fact) bool {
 }
 
 // isDecided reports whether a deadline was met or missed. An unreadable statement before its limit may have met it.
-func (d *deadline) isDecided(longest period, unreadable []*history.Fact) bool {
+func (d *deadline) isDecided(longest held.Interval, unreadable []*history.Fact) bool {
 	if d.counted(longest) <= d.limit() {
 		return d.happened != nil
 	}
 	return !slices.ContainsFunc(d.about(unreadable), func(f *history.Fact) bool {
-		return f.Kind == factkind.UnreadableHappened && d.counted(period{longest.from, f.At}) <= d.limit() && !d.isAboutAnother(f.Guest.Data)
+		return f.Kind == factkind.UnreadableHappened && d.counted(held.Between(longest.From, f.At)) <= d.limit() && !d.isAboutAnother(f.Guest.Data)
 	})
 }
 
@@ -199,7 +199,7 @@ func (d *deadline) about(unreadable []*history.Fact) []*history.Fact {
 }
 
 // missed describes a deadline whose clock has run for too long a period.
-func (d *deadline) missed(log *history.Log, counted period, end *history.Fact) outcome.Finding {
+func (d *deadline) missed(log *history.Log, counted held.Interval, end *history.Fact) outcome.Finding {
 	f, last, result := newFinding(within, d.name), end, "has not happened by"
 	if d.happened != nil {
 		last, result = d.happened, "happened only at"
@@ -214,11 +214,11 @@ func (d *deadline) missed(log *history.Log, counted period, end *history.Fact) o
 		f.Quote = "What a program has stated to be due during faults happens within its limit."
 	} else if counted != d.open(end.At) {
 		recovery := end.Guest.Wait.Recovery
-		if counted.from < endOfLongestAbsence(log, end.Guest.Wait) {
+		if counted.From < endOfLongestAbsence(log, end.Guest.Wait) {
 			recovery = end.Guest.Wait.Quorum.Recovery
 		}
 		f.Detail = fmt.Sprintf("Its clock ran from %s to %s. It stops for each fault, and for %s of recovery.\n",
-			counted.from, counted.to, recovery)
+			counted.From, counted.To, recovery)
 		if q := end.Guest.Wait.Quorum; q != nil {
 			f.Detail += fmt.Sprintf("While only a minority of the servers is away, it starts again when clients have had %s to leave each.\n", q.FailOver)
 		}

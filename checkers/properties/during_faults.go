@@ -10,8 +10,8 @@ import (
 
 // owner is the incarnation that has stated a deadline which holds during faults.
 type owner struct {
-	running periods       // in which it ran at its usual speed, by a correct clock
-	end     *history.Fact // nil while it lives
+	running held.Intervals // in which it ran at its usual speed, by a correct clock
+	end     *history.Fact  // nil while it lives
 }
 
 // addOwners completes the deadlines that hold during faults, from the facts before a position.
@@ -36,22 +36,22 @@ func addOwners(log *history.Log, all []*deadline, end uint64) {
 }
 
 // unhindered returns the times in which no fault keeps a process from meeting a timeout of its own.
-func unhindered(faults []held.Fault, process int) (all periods) {
+func unhindered(faults []held.Fault, process int) (all held.Intervals) {
 	var from clock.Instant
 	for _, f := range faults {
 		if !f.Hits(process) || !f.Is("pause", "slowcpu", "slowdisk", "stall") && !f.On.Fault.AffectsClock() {
 			continue
 		}
 		if f.On.At > from {
-			all = append(all, period{from, f.On.At})
+			all = append(all, held.Between(from, f.On.At))
 		}
 		from = max(from, f.End())
 	}
-	return append(all, period{from, clock.Never})
+	return append(all, held.Between(from, clock.Never))
 }
 
 // clockRuns returns the times in which the clock of a deadline runs. Calm has those of the usual kind.
-func (d *deadline) clockRuns(calm periods) periods {
+func (d *deadline) clockRuns(calm held.Intervals) held.Intervals {
 	if d.owner != nil {
 		return d.owner.running
 	}

@@ -18,7 +18,7 @@ type absences struct {
 }
 
 type absence struct {
-	period
+	held.Interval
 	servers []int
 }
 
@@ -32,7 +32,7 @@ func serversRemovedBy(f held.Fault) []int {
 }
 
 // add reports whether it has taken an outage, which it does if that is of the ensemble alone.
-func (a *absences) add(p period, servers []int) bool {
+func (a *absences) add(p held.Interval, servers []int) bool {
 	if a.quorum == nil || len(servers) == 0 || slices.Max(servers) > a.quorum.Servers {
 		return false
 	}
@@ -41,10 +41,10 @@ func (a *absences) add(p period, servers []int) bool {
 }
 
 // count returns how many servers are away at some time of a period.
-func (a *absences) count(p period) int {
+func (a *absences) count(p held.Interval) int {
 	var servers []int
 	for _, x := range a.all {
-		if x.from <= p.to && p.from <= x.to {
+		if x.Touches(p) {
 			servers = append(servers, x.servers...)
 		}
 	}
@@ -53,7 +53,7 @@ func (a *absences) count(p period) int {
 }
 
 // failOver is how long a client may spend on the servers that are away in a period.
-func (a *absences) failOver(p period) time.Duration {
+func (a *absences) failOver(p held.Interval) time.Duration {
 	if a.quorum == nil {
 		return 0
 	}
@@ -61,15 +61,15 @@ func (a *absences) failOver(p period) time.Duration {
 }
 
 // withDials extends a handshake by the dials that may have gone unanswered before it. Each new connection may try such a server first.
-func (a *absences) withDials(handshake period) period {
-	return period{max(0, handshake.from.Add(-a.failOver(handshake))), handshake.to}
+func (a *absences) withDials(handshake held.Interval) held.Interval {
+	return held.Between(max(0, handshake.From.Add(-a.failOver(handshake))), handshake.To)
 }
 
 // disturbances returns the parts of the absences in which no clock runs.
-func (a *absences) disturbances() (all periods) {
+func (a *absences) disturbances() (all held.Intervals) {
 	for _, x := range a.all {
-		leaving := period{x.from, x.from}
-		all = append(all, period{x.from, min(x.to, x.from.Add(a.failOver(leaving)))}, period{x.to, x.to})
+		leaving := held.Between(x.From, x.From)
+		all = append(all, held.Between(x.From, min(x.To, x.From.Add(a.failOver(leaving)))), held.Between(x.To, x.To))
 		if a.count(leaving) > a.quorum.Tolerates {
 			all = append(all, a.withoutQuorum(leaving))
 		}
@@ -78,17 +78,17 @@ func (a *absences) disturbances() (all periods) {
 }
 
 // withoutQuorum extends an instant at which too many servers are away, until enough are back and have been found.
-func (a *absences) withoutQuorum(p period) period {
-	back := p.to
+func (a *absences) withoutQuorum(p held.Interval) held.Interval {
+	back := p.To
 	for _, x := range a.all {
-		back = max(back, x.to)
+		back = max(back, x.To)
 	}
 	for _, x := range a.all {
-		if after := (period{x.to + 1, x.to + 1}); x.to >= p.from && x.to < back && a.count(after) <= a.quorum.Tolerates {
-			back = x.to
+		if after := held.Between(x.To+1, x.To+1); x.To >= p.From && x.To < back && a.count(after) <= a.quorum.Tolerates {
+			back = x.To
 		}
 	}
-	return period{p.from, back.Add(a.failOver(period{back + 1, back + 1}))}
+	return held.Between(p.From, back.Add(a.failOver(held.Between(back+1, back+1))))
 }
 
 // endOfLongestAbsence returns when the longest fault ends, if that only keeps a minority away, and has lengthened the recovery
@@ -99,13 +99,13 @@ func endOfLongestAbsence(log *history.Log, w *recorded.Wait) (end clock.Instant)
 	}
 	var longest time.Duration
 	for _, f := range held.Of(log).Faults() {
-		p, away := period{f.On.At, min(f.End(), w.Since)}, serversRemovedBy(f)
-		if p.length() <= longest {
+		p, away := f.Active().Until(w.Since), serversRemovedBy(f)
+		if p.Length() <= longest {
 			continue
 		}
-		longest, end = p.length(), 0
+		longest, end = p.Length(), 0
 		if len(away) > 0 && len(away) <= w.Quorum.Tolerates && slices.Max(away) <= w.Quorum.Servers {
-			end = p.to
+			end = p.To
 		}
 	}
 	return end
@@ -121,8 +121,8 @@ func IsLongAbsence(s history.FaultSpan, w recorded.Wait) bool {
 func FailedOverAt(log *history.Log, back *history.Fact, w recorded.Wait) (since clock.Instant) {
 	w.Since = back.At
 	for _, d := range disturbances(log, &history.Fact{Seq: back.Seq, At: back.At, Guest: &history.Guest{Wait: &w}}) {
-		if d.from < back.At {
-			since = max(since, min(d.to, back.At))
+		if d.From < back.At {
+			since = max(since, min(d.To, back.At))
 		}
 	}
 	return since

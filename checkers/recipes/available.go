@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
@@ -24,7 +25,7 @@ var availableRules = []checkers.Rule{
 // Availability says when the calls of one recipe have a reason to wait.
 type Availability struct {
 	// Blocked returns when an operation may wait for other clients. If it is nil, none may.
-	Blocked func(w *Waits, op *history.Op) progress.Times
+	Blocked func(w *Waits, op *history.Op) held.Times
 	// Delay is how long the recipe itself may wait, such as a grace period. Locks have none after a clean release.
 	Delay time.Duration
 	// ByDate says that the delay is measured with the clients' wall clocks. It has no bound if a fault changes one.
@@ -44,7 +45,7 @@ func Available(b progress.Bounds, a Availability) checkers.Checker {
 				w.ops = append(w.ops, op)
 			}
 		}
-		w.unsteady, w.holds = progress.Union(w.d.Unsteady(), injected(e.Log)), w.findHolds()
+		w.unsteady, w.holds = held.Union(w.d.Unsteady(), injected(e.Log)), w.findHolds()
 		for _, op := range w.ops {
 			r.Examined(1)
 			if op.Failure() == history.GaveUp {
@@ -62,20 +63,20 @@ type Waits struct {
 	d        *progress.Disturbances
 	e        *checkers.Evidence
 	ops      []*history.Op // of recipes
-	holds    []held
-	unsteady progress.Times
+	holds    []holding
+	unsteady held.Times
 }
 
-// held is a grant, from its delivery until it was given back. A holder that was notified of a loss may still block others.
-type held struct {
-	progress.Interval
+// holding is a grant, from its delivery until it was given back. A holder that was notified of a loss may still block others.
+type holding struct {
+	held.Interval
 	acquire, release *history.Op // release is nil if there was none
 }
 
-func (w *Waits) findHolds() (all []held) {
+func (w *Waits) findHolds() (all []holding) {
 	for _, op := range w.ops {
 		if op.Kind == history.Acquire && op.Status == history.OK {
-			all = append(all, held{progress.Interval{From: op.ReturnAt, To: w.d.Death(op)}, op, nil})
+			all = append(all, holding{held.Interval{From: op.ReturnAt, To: w.d.Death(op)}, op, nil})
 		}
 		for i := range all {
 			if h := &all[i]; op.Kind == history.Release && h.release == nil && h.acquire.Client == op.Client && h.acquire.Name == op.Name {
@@ -101,12 +102,12 @@ func (w *Waits) checkWait(r *checkers.Result, op *history.Op, a Availability) {
 	if span.Length() <= bound || op.Name == "change" && refusedDuring(w.e.Log, op, span.To) { // a refusal ends a self-healing node
 		return
 	}
-	var blocked progress.Times
+	var blocked held.Times
 	if a.Blocked != nil {
 		blocked = a.Blocked(w, op)
 	}
 	delay := w.delay(op, a)
-	if gap := progress.Union(w.unsteady, blocked, w.delayedAhead(op, delay)).LongestGap(span.From, span.To); gap.Length() > bound+delay {
+	if gap := held.Union(w.unsteady, blocked, w.delayedAhead(op, delay)).LongestGap(span.From, span.To); gap.Length() > bound+delay {
 		r.Find(AvailableRule, what(op)+" waits", outcome.Bug, []uint64{op.Call},
 			"%s called %s on %s at %s and waited from %s to %s, although no fault was active and no other client was in its way",
 			checkers.ClientName(op.Client), what(op), Subject(op), op.CallAt, gap.From, gap.To)
@@ -115,13 +116,13 @@ func (w *Waits) checkWait(r *checkers.Result, op *history.Op, a Availability) {
 
 // delayedAhead returns when an acquire that failed in the end may have been ahead of another, and waiting out the recipe's
 // delay. The next one waits it out again, from the start.
-func (w *Waits) delayedAhead(op *history.Op, delay time.Duration) (all []progress.Interval) {
+func (w *Waits) delayedAhead(op *history.Op, delay time.Duration) (all []held.Interval) {
 	if op.Kind != history.Acquire || delay == 0 {
 		return nil
 	}
 	for _, other := range w.named(string(history.Acquire)) {
 		if span := w.d.Span(other); other.Client != op.Client && other.Status != history.OK && span.From <= op.CallAt.Add(w.d.Call()) {
-			all = append(all, progress.Interval{From: max(span.From, span.To.Add(-delay)), To: span.To})
+			all = append(all, held.Interval{From: max(span.From, span.To.Add(-delay)), To: span.To})
 		}
 	}
 	return all
@@ -130,8 +131,8 @@ func (w *Waits) delayedAhead(op *history.Op, delay time.Duration) (all []progres
 // delay returns the recipe's delay, or 0 for an acquire that follows a clean release.
 func (w *Waits) delay(op *history.Op, a Availability) time.Duration {
 	end := w.d.Span(op).To
-	var last *held // that began before the call
-	clean := false // that one was released, and so were the later ones
+	var last *holding // that began before the call
+	clean := false    // that one was released, and so were the later ones
 	for i := range w.holds {
 		h := &w.holds[i]
 		switch released := h.release != nil && h.release.Status == history.OK; {

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 )
 
 // This file has the values of Availability.Blocked.
@@ -20,7 +20,7 @@ const (
 )
 
 // until is the time before an instant.
-func until(at clock.Instant) progress.Times { return progress.Times{{From: 0, To: at}} }
+func until(at clock.Instant) held.Times { return held.Times{{From: 0, To: at}} }
 
 // firstReturn returns when the first of the successful operations that fit returned, or clock.Never.
 func firstReturn(ops []*history.Op, fits func(*history.Op) bool) clock.Instant {
@@ -35,17 +35,17 @@ func firstReturn(ops []*history.Op, fits func(*history.Op) bool) clock.Instant {
 
 // ByHolders blocks an acquire while so many clients hold something. A reader is blocked by writers, also those that wait.
 // An observer of an election is blocked until a later leader than the one it knows leads.
-func ByHolders(permits int) func(*Waits, *history.Op) progress.Times {
-	return func(w *Waits, op *history.Op) progress.Times {
-		var all []progress.Interval
+func ByHolders(permits int) func(*Waits, *history.Op) held.Times {
+	return func(w *Waits, op *history.Op) held.Times {
+		var all []held.Interval
 		switch {
 		case op.Name == nextLeader:
 			for _, h := range w.e.Holds() {
 				if h.Acquire.Token > op.Version && len(w.named(Intrusion)) == 0 {
-					all = append(all, progress.Interval{From: h.Acquire.ReturnAt, To: when(w.e, h.Until)})
+					all = append(all, held.Interval{From: h.Acquire.ReturnAt, To: when(w.e, h.Until)})
 				}
 			}
-			return progress.Union(all).Complement()
+			return held.Union(all).Complement()
 		case op.Kind != history.Acquire:
 			return nil
 		}
@@ -59,19 +59,19 @@ func ByHolders(permits int) func(*Waits, *history.Op) progress.Times {
 				all = append(all, w.d.Span(other))
 			}
 		}
-		return progress.AtLeast(permits, all)
+		return held.AtLeast(permits, all)
 	}
 }
 
 // ByEmptyQueue blocks a take unless an element is certainly there, due, and not held by another consumer.
-func ByEmptyQueue(w *Waits, op *history.Op) progress.Times {
+func ByEmptyQueue(w *Waits, op *history.Op) held.Times {
 	if op.Kind != history.Acquire {
 		return nil
 	}
 	if op.Return == 0 || datesDiffer(w.e.Log) { // only its return records the consumer's date
 		return until(clock.Never)
 	}
-	var ready []progress.Interval
+	var ready []held.Interval
 	uncertain := 0 // takes that may have removed an element without returning it
 	for _, q := range queuesOf(w.e) {
 		for _, idle := range q.idle {
@@ -86,22 +86,22 @@ func ByEmptyQueue(w *Waits, op *history.Op) progress.Times {
 			}
 		}
 	}
-	return progress.AtLeast(uncertain+1, ready).Complement()
+	return held.AtLeast(uncertain+1, ready).Complement()
 }
 
 // offered returns when an element could be taken: until its first delivery, and again after each consumer that did not finish it.
-func (w *Waits) offered(x *element, from clock.Instant) (all []progress.Interval) {
+func (w *Waits) offered(x *element, from clock.Instant) (all []held.Interval) {
 	for _, h := range w.holds {
 		if !slices.Contains(x.takes, h.acquire) {
 			continue
 		}
-		all = append(all, progress.Interval{From: from, To: h.From})
+		all = append(all, held.Interval{From: from, To: h.From})
 		if h.acquire.Token == 0 || slices.Contains(x.dones, h.release) {
 			return all
 		}
 		from = max(from, h.To)
 	}
-	return append(all, progress.Interval{From: from, To: clock.Never})
+	return append(all, held.Interval{From: from, To: clock.Never})
 }
 
 // datesDiffer reports whether a fault has changed the wall clock of a client.
@@ -112,16 +112,16 @@ func datesDiffer(l *history.Log) bool {
 }
 
 // ByShutGate blocks a client from the time that the barrier may be closed until it has certainly been opened.
-func ByShutGate(w *Waits, op *history.Op) progress.Times {
+func ByShutGate(w *Waits, op *history.Op) held.Times {
 	if op.Name != "pass" {
 		return nil
 	}
-	var all []progress.Interval
+	var all []held.Interval
 	for _, shut := range w.named("shut") {
 		opened := firstReturn(w.named("open"), func(open *history.Op) bool { return w.settledBefore(shut, open) })
-		all = append(all, progress.Interval{From: shut.CallAt, To: opened})
+		all = append(all, held.Interval{From: shut.CallAt, To: opened})
 	}
-	return progress.Union(all)
+	return held.Union(all)
 }
 
 // settledBefore reports whether an operation could no longer take effect when another began.
@@ -133,8 +133,8 @@ func (w *Waits) settledBefore(first, second *history.Op) bool {
 }
 
 // ByParty blocks a client that enters a round until enough others wait too, and one that leaves while others are inside.
-func ByParty(w *Waits, op *history.Op) progress.Times {
-	var waiting, inside []progress.Interval
+func ByParty(w *Waits, op *history.Op) held.Times {
+	var waiting, inside []held.Interval
 	for _, enter := range w.named("enter") {
 		if enter.Value != op.Value {
 			continue
@@ -151,13 +151,13 @@ func ByParty(w *Waits, op *history.Op) progress.Times {
 		waiting, inside = append(waiting, w.d.Span(enter)), append(inside, stay)
 	}
 	if op.Name == "leave" {
-		return progress.Union(inside)
+		return held.Union(inside)
 	}
 	begun := firstReturn(w.named("enter"), func(enter *history.Op) bool { return enter.Value == op.Value })
 	if w.mayBeRecreated(op, begun) {
 		begun = max(begun, op.CallAt.Add(roundRecheck))
 	}
-	return progress.Union(progress.AtLeast(int(op.Version), waiting), []progress.Interval{{From: begun, To: clock.Never}}).Complement()
+	return held.Union(held.AtLeast(int(op.Version), waiting), []held.Interval{{From: begun, To: clock.Never}}).Complement()
 }
 
 // roundRecheck is how long the double barrier may take to report that a recreated round is over.
@@ -175,7 +175,7 @@ func (w *Waits) mayBeRecreated(op *history.Op, begun clock.Instant) bool {
 }
 
 // ByUnchanged blocks a client that waits for a new value, or a new configuration, until one has been written.
-func ByUnchanged(w *Waits, op *history.Op) progress.Times {
+func ByUnchanged(w *Waits, op *history.Op) held.Times {
 	switch op.Name {
 	case nextEdition:
 		return until(firstReturn(w.named("set", "get"), func(other *history.Op) bool { return editionAfter(other) > op.Token }))
@@ -186,24 +186,24 @@ func ByUnchanged(w *Waits, op *history.Op) progress.Times {
 }
 
 // unpublished returns when there may be no whole configuration that is later than the one that a reader has.
-func (w *Waits) unpublished(op *history.Op) progress.Times {
+func (w *Waits) unpublished(op *history.Op) held.Times {
 	publications, first := w.named("publish"), clock.Never
-	var all []progress.Interval
+	var all []held.Interval
 	for _, p := range publications {
 		replaced := firstReturn(publications, func(later *history.Op) bool { return w.settledBefore(p, later) })
 		if p.Status == history.OK {
 			replaced = p.ReturnAt
 		}
-		all = append(all, progress.Interval{From: p.CallAt, To: replaced})
+		all = append(all, held.Interval{From: p.CallAt, To: replaced})
 		if p.Status == history.OK && (op.Name == "read" || p.Call > op.Call) {
 			first = min(first, p.ReturnAt)
 		}
 	}
-	return progress.Union(all, until(first))
+	return held.Union(all, until(first))
 }
 
 // ByRendezvous blocks a client until the rendezvous is filled or over, whichever it waits for.
-func ByRendezvous(w *Waits, op *history.Op) progress.Times {
+func ByRendezvous(w *Waits, op *history.Op) held.Times {
 	if op.Name != "meet" && op.Name != meetingOver {
 		return nil
 	}
@@ -220,10 +220,10 @@ func ByRendezvous(w *Waits, op *history.Op) progress.Times {
 }
 
 // ByBusyWorkers blocks a task while any worker is busy.
-func ByBusyWorkers(w *Waits, op *history.Op) progress.Times {
-	var all []progress.Interval
+func ByBusyWorkers(w *Waits, op *history.Op) held.Times {
+	var all []held.Interval
 	for _, job := range w.named(carryOut) {
 		all = append(all, w.d.Span(job))
 	}
-	return progress.Union(all)
+	return held.Union(all)
 }

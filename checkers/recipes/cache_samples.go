@@ -6,6 +6,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers"
 	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
@@ -24,14 +25,14 @@ var sampleRules = []checkers.Rule{
 func CacheSamples(b progress.Bounds) checkers.Checker {
 	return checkers.New(samplesChecker, sampleRules, func(e *checkers.Evidence, r *checkers.Result) {
 		d := progress.Find(e.Log, b)
-		var writes []progress.Interval
+		var writes []held.Interval
 		for i := range e.Ops {
 			if op := &e.Ops[i]; op.Kind == history.Recipe && slices.Contains([]string{"set", "replace", "delete"}, op.Name) {
 				writes = append(writes, d.Span(op))
 			}
 		}
 		// A write whose client gave up takes effect soon after, and a cache reads everything again after a reconnect.
-		busy := progress.Union(progress.Union(writes).Extended(b.Call()/10), d.Unsteady().Extended(b.Call()), injected(e.Log).Extended(b.Call()/3))
+		busy := held.Union(held.Union(writes).Extended(b.Call()/10), d.Unsteady().Extended(b.Call()), injected(e.Log).Extended(b.Call()/3))
 		looks, samples := map[int]*history.Op{}, map[int]*history.Op{} // the latest of each client
 		for i := range e.Ops {
 			op := &e.Ops[i]

@@ -8,6 +8,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
@@ -50,7 +51,7 @@ func Calls(b progress.Bounds) checkers.Checker {
 		}
 		c := &calls{Result: r, e: e, d: progress.Find(e.Log, b)}
 		c.unsteady = c.d.Unsteady()
-		c.delayed = progress.Union(c.unsteady, injected(e.Log))
+		c.delayed = held.Union(c.unsteady, injected(e.Log))
 		for i := range e.Ops {
 			c.see(&e.Ops[i])
 		}
@@ -81,9 +82,9 @@ type calls struct {
 	*checkers.Result
 	e          *checkers.Evidence
 	d          *progress.Disturbances
-	unsteady   progress.Times
-	delayed    progress.Times // unsteady, or requests of recipes were made to fail
-	doubts     []*history.Op  // the events in which a client stops counting on its session
+	unsteady   held.Times
+	delayed    held.Times    // unsteady, or requests of recipes were made to fail
+	doubts     []*history.Op // the events in which a client stops counting on its session
 	intrusions []*history.Op
 }
 

@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/wire"
 )
@@ -65,13 +65,13 @@ func (c *calls) checkPolling() {
 }
 
 // injected returns when requests of recipes were delayed or made to fail. Each failure costs its recipe a pause.
-func injected(l *history.Log) (all progress.Times) {
+func injected(l *history.Log) (all held.Times) {
 	for i := range l.Ops {
 		if op := &l.Ops[i]; op.Source == history.FromClient && op.Name == history.RequestFailed {
-			all = append(all, progress.Interval{From: op.CallAt, To: op.CallAt.Add(op.Limit())})
+			all = append(all, held.Interval{From: op.CallAt, To: op.CallAt.Add(op.Limit())})
 		}
 	}
-	return progress.Union(all)
+	return held.Union(all)
 }
 
 // refusedDuring reports whether the service refused a request of an operation's client before the operation ended.

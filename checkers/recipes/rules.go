@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/progress"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
@@ -52,6 +53,6 @@ func All() []checkers.Checker {
 
 // ofAPI returns the checkers of the workloads that use every method of a recipe.
 func ofAPI() []checkers.Checker {
-	anything := func(*Waits, *history.Op) progress.Times { return until(clock.Never) } // the recipe is not known
+	anything := func(*Waits, *history.Op) held.Times { return until(clock.Never) } // the recipe is not known
 	return []checkers.Checker{Calls(progress.Usual()), Available(progress.Usual(), Availability{Blocked: anything}), Fencing(), CacheSamples(progress.Usual())}
 }

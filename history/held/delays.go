@@ -24,10 +24,13 @@ func DelaysOf(log *history.Log) (all Delays) {
 // Delays is DelaysOf the history.
 func (x *Index) Delays() Delays { return lazily(&x.delays, func() Delays { return DelaysOf(x.Log) }) }
 
+// DelayOf returns the time for which a thread was delayed.
+func DelayOf(f *history.Fact) Interval { return Interval{f.At, f.At.Add(f.Guest.Delay.For)} }
+
 // Between returns for how much of a period any thread was delayed. One process may wait for another, so all count.
 func (d Delays) Between(from, to clock.Instant) (sum time.Duration) {
 	for _, f := range d {
-		if begin, end := max(from, f.At), min(to, f.At.Add(f.Guest.Delay.For)); begin < end {
+		if begin, end := max(from, f.At), min(to, DelayOf(f).To); begin < end {
 			sum, from = sum+end.Sub(begin), end
 		}
 	}

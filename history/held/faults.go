@@ -2,6 +2,7 @@ package held
 
 import (
 	"slices"
+	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
@@ -16,21 +17,57 @@ type Fault struct {
 	Hit []int
 }
 
-// Faults returns them in the order in which they began.
-func (x *Index) Faults() []Fault {
-	return lazily(&x.faults, func() (all []Fault) {
-		for _, s := range x.FaultSpans() {
-			f := Fault{FaultSpan: s, Felt: x.AfterBackoff(s.End())}
-			if hosts := s.On.Hosts; hosts != nil {
-				f.Hit = slices.Clone(hosts.Clients)
-				for _, server := range hosts.Servers {
-					f.Hit = append(f.Hit, history.ServerAsClient(server))
-				}
-			}
-			all = append(all, f)
+// Faults is FaultsOf the history.
+func (x *Index) Faults() []Fault { return lazily(&x.faults, func() []Fault { return FaultsOf(x.Log) }) }
+
+// FaultsOf returns the faults of a history in the order in which they began. Each rule that asks when a process was disturbed
+// starts from these and from the delays of threads. It adds only its own margins, which decide how long stored plans wait.
+func FaultsOf(log *history.Log) (all []Fault) {
+	for _, s := range log.FaultSpans() {
+		all = append(all, FaultOf(log, s))
+	}
+	return all
+}
+
+// FaultOf completes one span of a history.
+func FaultOf(log *history.Log, s history.FaultSpan) Fault {
+	f := Fault{FaultSpan: s, Felt: log.AfterBackoff(s.End())}
+	if hosts := s.On.Hosts; hosts != nil {
+		f.Hit = slices.Clone(hosts.Clients)
+		for _, server := range hosts.Servers {
+			f.Hit = append(f.Hit, history.ServerAsClient(server))
 		}
-		return all
-	})
+	}
+	return f
+}
+
+// Active returns the time from the beginning of the fault to its end.
+func (f Fault) Active() Interval { return Interval{f.On.At, f.End()} }
+
+// Noticeable extends Active for as long as connections stayed silent.
+func (f Fault) Noticeable() Interval { return Interval{f.On.At, f.Felt} }
+
+// Delaying extends Active until a request that the fault has delayed can have its reply.
+func (f Fault) Delaying() Interval {
+	return Interval{f.On.At, After(f.End(), 2*time.Duration(f.On.Fault.Extra))}
+}
+
+// MayReach reports whether the fault can affect a process at all. One of a link or of a server can affect any.
+func (f Fault) MayReach(process int) bool {
+	return f.On.Hosts == nil || len(f.On.Hosts.Servers) > 0 || f.Hits(process)
+}
+
+// OnlyClients returns the clients that the fault affects, if it affects nothing else.
+func (f Fault) OnlyClients() []int {
+	if hosts := f.On.Hosts; hosts != nil && len(hosts.Servers) == 0 {
+		return hosts.Clients
+	}
+	for _, end := range []history.Target{f.On.Fault.From, f.On.Fault.To} {
+		if end.Kind == "client" {
+			return []int{end.Index}
+		}
+	}
+	return nil
 }
 
 // Hits reports whether the fault selected a process.

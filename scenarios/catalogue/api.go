@@ -5,11 +5,11 @@ import (
 	"time"
 
 	"github.com/zoobreak/zoobreak/checkers"
-	"github.com/zoobreak/zoobreak/checkers/progress"
 	judge "github.com/zoobreak/zoobreak/checkers/recipes"
 	"github.com/zoobreak/zoobreak/client"
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/internal/lib/rng"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/workloads"
@@ -70,7 +70,7 @@ func always(p *workloads.Program, all ...checkers.Checker) func(*scenarios.Plan)
 }
 
 // waits is usage.availability for a recipe whose waits do not depend on the plan.
-func waits(blocked func(*judge.Waits, *history.Op) progress.Times, delay time.Duration) func(*scenarios.Plan) judge.Availability {
+func waits(blocked func(*judge.Waits, *history.Op) held.Times, delay time.Duration) func(*scenarios.Plan) judge.Availability {
 	return func(*scenarios.Plan) judge.Availability { return judge.Availability{Blocked: blocked, Delay: delay} }
 }
 

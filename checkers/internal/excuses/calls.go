@@ -85,16 +85,16 @@ func isCall(op *history.Op) bool {
 func libraryWaits(x *held.Index, c *Case) []span {
 	all, h := hindrances(x, c), c.Hold
 	for _, gap := range disconnections(x, h.Client) {
-		back := gap.to
+		back := gap.To
 		if back == clock.Never && x.Healed != nil {
-			back = max(gap.from, x.Healed.At)
+			back = max(gap.From, x.Healed.At)
 		}
 		if back != clock.Never {
-			gap.to = back.Add(back.Sub(gap.from) + held.RetryGap)
+			gap.To = back.Add(back.Sub(gap.From) + held.RetryGap)
 		}
 		first := held.First(x.Requests(h.Client, h.From, h.Until), func(op *history.Op) bool { return isCall(op) && op.CallAt >= back })
-		if first != nil && first.CallAt <= gap.to {
-			gap.to = spanOf(first).to
+		if first != nil && first.CallAt <= gap.To {
+			gap.To = spanOf(first).To
 		}
 		all = append(all, gap)
 	}
@@ -129,7 +129,7 @@ func isHandedOver(h *held.Hold) bool {
 // followsDisconnect reports whether a hold ended while its process had no connection.
 func followsDisconnect(x *held.Index, h *held.Hold) bool {
 	return slices.ContainsFunc(disconnections(x, h.Client), func(gap span) bool {
-		return gap.to != clock.Never && gap.from < h.EndAt && h.EndAt <= gap.to
+		return gap.To != clock.Never && gap.From < h.EndAt && h.EndAt <= gap.To
 	})
 }
 

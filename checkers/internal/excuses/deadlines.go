@@ -33,7 +33,7 @@ const (
 
 // span is a time in which a holder cannot be expected to act. Its end may be clock.Never.
 type span struct {
-	from, to clock.Instant
+	held.Interval
 	position uint64
 	// halts says that the holder merely stood still, so that its timers have lost no more than that time.
 	halts bool
@@ -51,24 +51,24 @@ func (d Deadline) Earliest() clock.Instant {
 // because the holder may have to ask again. To notice a silence it need not, so a halt then counts only with its length, and with
 // some time to catch up.
 func (d Deadline) after(spans []span) (due clock.Instant, last span) {
-	sorting.Func(spans, func(a, b span) int { return cmp.Compare(a.from, b.from) })
+	sorting.Func(spans, func(a, b span) int { return cmp.Compare(a.From, b.From) })
 	since, covered := d.Since, d.Since
 	for _, s := range spans {
-		if s.to <= since || s.from >= since.Add(d.Allowed) {
+		if s.To <= since || s.From >= since.Add(d.Allowed) {
 			continue
 		}
-		if s.to == clock.Never {
+		if s.To == clock.Never {
 			return clock.Never, s
 		}
-		switch lost := max(0, s.to.Sub(max(s.from, covered))); {
+		switch lost := max(0, s.To.Sub(max(s.From, covered))); {
 		case s.brief:
 			since = since.Add(lost)
 		case s.halts && d.Signal == Silence:
-			since = min(s.to, since.Add(lost+min(lost, held.Reaction)))
+			since = min(s.To, since.Add(lost+min(lost, held.Reaction)))
 		default:
-			since = s.to
+			since = s.To
 		}
-		covered, last = max(covered, s.to), s
+		covered, last = max(covered, s.To), s
 	}
 	return max(since.Add(d.Allowed), d.NotBefore), last
 }
@@ -93,7 +93,7 @@ func IsPlain(x *held.Index, c Case) bool {
 func delayedBy(spans func(*held.Index, *Case) []span) func(*held.Index, *Case) *Evidence {
 	return func(x *held.Index, c *Case) *Evidence {
 		if due, last := c.Deadline.after(spans(x, c)); due >= c.At {
-			return evidence(last.position, "it was delayed from %s", last.from)
+			return evidence(last.position, "it was delayed from %s", last.From)
 		}
 		return nil
 	}
@@ -106,7 +106,7 @@ func stops(f held.Fault, h *held.Hold) bool {
 }
 
 func stoppedBetween(x *held.Index, h *held.Hold, from, to clock.Instant) bool {
-	return slices.ContainsFunc(x.Faults(), func(f held.Fault) bool { return stops(f, h) && f.On.At <= to && from <= f.End() })
+	return slices.ContainsFunc(x.Faults(), func(f held.Fault) bool { return stops(f, h) && f.Active().Touches(held.Between(from, to)) })
 }
 
 func stoppages(x *held.Index, c *Case) (all []span) {
@@ -114,11 +114,11 @@ func stoppages(x *held.Index, c *Case) (all []span) {
 		if !stops(f, c.Hold) || f.Is("isolate") && !c.InFull && c.Deadline.Signal == Silence && !delayedAStep(x, f, c.Hold) {
 			continue
 		}
-		all = append(all, span{from: f.On.At, to: f.End(), position: f.On.Seq, halts: !c.InFull && !f.On.Fault.AffectsClock()})
+		all = append(all, span{Interval: f.Active(), position: f.On.Seq, halts: !c.InFull && !f.On.Fault.AffectsClock()})
 	}
 	for _, f := range x.Delays() {
-		if d := f.Guest.Delay; d.Process == c.Hold.Client {
-			all = append(all, span{from: f.At, to: f.At.Add(d.For), position: f.Seq, brief: true})
+		if f.Guest.Delay.Process == c.Hold.Client {
+			all = append(all, span{Interval: held.DelayOf(f), position: f.Seq, brief: true})
 		}
 	}
 	return all
@@ -146,16 +146,16 @@ func delayedAStep(x *held.Index, f held.Fault, h *held.Hold) bool {
 
 func spanOf(op *history.Op) span {
 	if op.Return == 0 {
-		return span{from: op.CallAt, to: clock.Never, position: op.Call}
+		return span{Interval: held.Between(op.CallAt, clock.Never), position: op.Call}
 	}
-	return span{from: op.CallAt, to: op.ReturnAt, position: op.Call}
+	return span{Interval: held.Between(op.CallAt, op.ReturnAt), position: op.Call}
 }
 
 // hindrances adds the holder's slow calls to the resource to its stoppages.
 func hindrances(x *held.Index, c *Case) []span {
 	all := stoppages(x, c)
 	for _, op := range x.Accesses(c.Hold) {
-		if s := spanOf(op); s.to.Sub(s.from) > held.Prompt {
+		if s := spanOf(op); s.To.Sub(s.From) > held.Prompt {
 			all = append(all, s)
 		}
 	}
@@ -174,7 +174,7 @@ func obstacles(x *held.Index, c *Case) []span {
 	}
 	for _, f := range x.Faults() {
 		if c.InFull || touches(x, f, h.Client, h.Name) {
-			all = append(all, span{from: f.On.At, to: f.Felt, position: f.On.Seq})
+			all = append(all, span{Interval: f.Noticeable(), position: f.On.Seq})
 		}
 	}
 	for _, op := range x.Requests(h.Client, h.From, h.Until) {
@@ -187,15 +187,15 @@ func obstacles(x *held.Index, c *Case) []span {
 
 // disconnections returns the times from the last message on a client's connections to its next connection.
 func disconnections(x *held.Index, client int) (all []span) {
-	gap := span{to: clock.Never}
+	gap := span{Interval: held.Between(0, clock.Never)}
 	for _, op := range x.Requests(client, 0, held.Endless) {
 		if !held.IsHandshake(op) || op.Detail == nil {
 			continue
 		}
-		if gap.from < op.ReturnAt {
-			all = append(all, span{from: gap.from, to: op.ReturnAt, position: op.Call})
+		if gap.From < op.ReturnAt {
+			all = append(all, span{Interval: held.Between(gap.From, op.ReturnAt), position: op.Call})
 		}
-		gap.from, gap.position = max(gap.from, op.Detail.HeardAt), op.Call
+		gap.From, gap.position = max(gap.From, op.Detail.HeardAt), op.Call
 	}
 	return append(all, gap)
 }

@@ -38,10 +38,10 @@ func silenceUnnoticed(x *held.Index, c *Case) *Evidence {
 	sent := held.Last(x.Requests(c.Client, c.Hold.From, c.Hold.Until), func(op *history.Op) bool {
 		return op.Session == session.ID && !held.IsHandshake(op) && op.CallAt > heard.Add(timeout*2/3)
 	})
-	if sent == nil || spanOf(sent).to < heard.Add(timeout) {
+	if sent == nil || spanOf(sent).To < heard.Add(timeout) {
 		return nil
 	}
-	if due, _ := (Deadline{Since: spanOf(sent).to, Allowed: held.Reaction}).after(hindrances(x, c)); due < c.At {
+	if due, _ := (Deadline{Since: spanOf(sent).To, Allowed: held.Reaction}).after(hindrances(x, c)); due < c.At {
 		return nil
 	}
 	e := evidence(sent.Call, "its library reported no disconnect: it still sent %s on the silent connection at %s", sent.Name, sent.CallAt)
@@ -202,7 +202,7 @@ func slowHandshake(x *held.Index, c *Case) *Evidence {
 		}
 	}
 	hello := held.Last(x.SentBy(x.Process(c.Client), c.By), func(op *history.Op) bool {
-		until := min(spanOf(op).to, c.At)
+		until := min(spanOf(op).To, c.At)
 		return held.IsHandshake(op) && until >= c.Since && until.Sub(op.CallAt) > held.Recently
 	})
 	if hello == nil || !usesCurrentZK(x, c.Client) {

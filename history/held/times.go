@@ -1,4 +1,4 @@
-package progress
+package held
 
 import (
 	"cmp"
@@ -15,6 +15,48 @@ type Interval struct{ From, To clock.Instant }
 
 // Length returns how long it lasts.
 func (i Interval) Length() time.Duration { return i.To.Sub(i.From) }
+
+// Between returns the interval from one instant to another.
+func Between(from, to clock.Instant) Interval { return Interval{from, to} }
+
+// Until returns the interval, ended by an instant at the latest.
+func (i Interval) Until(end clock.Instant) Interval { return Interval{i.From, min(i.To, end)} }
+
+// Touches reports whether two intervals share an instant, their ends included.
+func (i Interval) Touches(o Interval) bool { return i.From <= o.To && o.From <= i.To }
+
+// Intervals may overlap, and be in any order. Two that only touch stay apart.
+type Intervals []Interval
+
+// Longest returns the longest part of p that lies within one of the intervals.
+func (all Intervals) Longest(p Interval) (best Interval) {
+	for _, q := range all {
+		if part := Between(max(p.From, q.From), min(p.To, q.To)); part.Length() > best.Length() {
+			best = part
+		}
+	}
+	return best
+}
+
+// Contain reports whether p lies within one of the intervals.
+func (all Intervals) Contain(p Interval) bool {
+	return slices.ContainsFunc(all, func(q Interval) bool { return q.From <= p.From && p.To <= q.To })
+}
+
+// Gaps returns the parts of p that none of the intervals covers, in order.
+func (all Intervals) Gaps(p Interval) (free Intervals) {
+	from := p.From
+	for _, q := range slices.SortedFunc(slices.Values(all), func(a, b Interval) int { return cmp.Compare(a.From, b.From) }) {
+		if to := min(q.From, p.To); to > from {
+			free = append(free, Interval{from, to})
+		}
+		from = max(from, q.To)
+	}
+	if from < p.To {
+		free = append(free, Interval{from, p.To})
+	}
+	return free
+}
 
 // Times is a set of instants: intervals that are sorted and disjoint.
 type Times []Interval
@@ -37,13 +79,13 @@ func Union(lists ...[]Interval) (t Times) {
 func (t Times) Extended(d time.Duration) Times {
 	longer := slices.Clone(t)
 	for i := range longer {
-		longer[i].To = after(longer[i].To, d)
+		longer[i].To = After(longer[i].To, d)
 	}
 	return Union(longer)
 }
 
-// after is at.Add(d), except that never stays never.
-func after(at clock.Instant, d time.Duration) clock.Instant {
+// After is at.Add(d), except that never stays never.
+func After(at clock.Instant, d time.Duration) clock.Instant {
 	if at == clock.Never {
 		return at
 	}
