@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/internal/excuses"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
@@ -168,7 +169,7 @@ func (f *effects) updateLost(w, lost accepted) {
 		e.Result, e.Shape = excuses.Bug, "update lost"
 	}
 	f.show(f.rule, e, fmt.Sprintf("%s read %s = %d (version %d) at %s, %s wrote %d (version %d) at %s, then %s overwrote that with %d (version %d) at %s based on the stale read",
-		f.HostName(w.Client), w.Name, w.read.Value, w.read.Version, w.read.ReturnAt,
+		f.HostName(w.Client), held.CounterName(w.Name), w.read.Value, w.read.Version, w.read.ReturnAt,
 		f.HostName(lost.Client), lost.Value, lost.Version, When(lost.Op),
 		f.HostName(w.Client), w.Value, w.Version, When(w.Op)))
 }

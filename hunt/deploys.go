@@ -2,61 +2,75 @@ package hunt
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/zoobreak/zoobreak/checkers/judge"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/warnings"
 	"github.com/zoobreak/zoobreak/hunt/internal/lab"
 	"github.com/zoobreak/zoobreak/hunt/trial"
+	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/patterns"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
 
-// compareVersions says first among the notes whether a finding needs the upgrade, and a rollback.
+// compareVersions finds out whether a finding needs the upgrade, and a rollback.
 func (f *Found) compareVersions(r *lab.Runner) {
 	if f.Scenario == nil || !scenarios.HasTwoVersions(f.Scenario, f.Plan) {
 		return
 	}
-	var failed error
-	showsIn := func(p *scenarios.Plan) bool {
-		out, err := r.Outcome(f.profile().Trial(trial.OneVersion, p, 0))
-		if err != nil {
-			failed = err
-			return false
-		}
-		_, found := out.Find(f.Finding.Signature)
-		return found
+	if !f.Plan.Previous {
+		f.need(reports.NeedsNoUpgrade)
+		return
 	}
-	note := "The failure needs the upgrade: the plan does not show it with either version alone."
+	shown, known := f.showsIn(r, f.Plan.OnOneVersion(false))
 	switch {
-	case !f.Plan.Previous:
-		note = "The failure does not need the upgrade: this run has only the new version."
-	case showsIn(f.Plan.OnOneVersion(false)):
-		note = "The failure does not need the upgrade: the plan also shows it with the new version alone."
-	case f.Plan.Has(fault.Rollback) && !showsIn(f.Plan.WithoutRollback()):
-		note = "The failure needs the upgrade and a rollback. If this upgrade is one-way on purpose, set without=rollback."
-	}
-	if failed == nil {
-		f.Notes = append([]string{note}, f.Notes...)
+	case !known:
+	case shown:
+		f.need(reports.NeedsNoUpgrade)
+	case f.needsRollback(r):
+		f.need(reports.NeedsRollback)
+	default:
+		f.need(reports.NeedsUpgrade)
 	}
 }
 
-// compareOverlap says first among the notes that a finding needs a surge, if it does.
+func (f *Found) needsRollback(r *lab.Runner) bool {
+	if !f.Plan.Has(fault.Rollback) {
+		return false
+	}
+	shown, known := f.showsIn(r, f.Plan.WithoutRollback())
+	return known && !shown
+}
+
+// compareOverlap finds out whether a finding needs a surge.
 func (f *Found) compareOverlap(r *lab.Runner) {
 	if f.Scenario == nil || !f.Plan.HasSurge() {
 		return
 	}
-	out, err := r.Outcome(f.profile().Trial(trial.OneVersion, f.Plan.WithoutSurge(), 0))
-	if err != nil {
-		return
+	if shown, known := f.showsIn(r, f.Plan.WithoutSurge()); shown {
+		f.need(reports.NeedsNoOverlap)
+	} else if known {
+		f.need(reports.NeedsOverlap)
 	}
-	note := "The failure needs the overlap, or the new host: a deploy starts the new instance on another host, beside the old one. " +
-		"If yours stop the old one first and keep its address, set without=surge."
-	if _, found := out.Find(f.Finding.Signature); found {
-		note = "The failure does not need the overlap: the plan also shows it if each instance ends before the next starts."
+}
+
+// showsIn runs another plan. That the finding is absent is known only from a run that has a verdict, and has reached its end.
+func (f *Found) showsIn(r *lab.Runner, p *scenarios.Plan) (shown, known bool) {
+	out, err := r.Outcome(f.profile().Trial(trial.OneVersion, p, 0))
+	if err != nil { // a report is complete without the answer
+		return false, false
 	}
-	f.Notes = append([]string{note}, f.Notes...)
+	_, shown = out.Find(f.Finding.Signature)
+	return shown, shown || out.Verdict != outcome.Unknown && !slices.ContainsFunc(out.Findings(), needsWatchdog)
+}
+
+func (f *Found) need(n reports.Need) {
+	if !slices.Contains(f.Needs, n) {
+		f.Needs = append(slices.Clip(f.Needs), n)
+	}
 }
 
 // warnOfUntestedUpgrades leaves a scenario without a verdict if over half of its deploys have ended in a bug of the previous

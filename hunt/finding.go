@@ -43,8 +43,8 @@ type Found struct {
 	Arguments  []string // see reports.Record
 
 	Shrinking []reports.ShrinkStep
-	Card      reports.Table // of the hunt that found it
-	Notes     []string      // about how it was run or replayed, for its report
+	Needs     []reports.Need
+	Notes     []string // about how it was run or replayed, for its report
 
 	OnlyWithFaults []uint64 // see reports.Record
 

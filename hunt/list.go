@@ -148,7 +148,7 @@ func shows(o *outcome.Outcome, f outcome.Finding) bool {
 	return slices.ContainsFunc(o.Findings(), func(x outcome.Finding) bool { return keyOf(x) == keyOf(f) })
 }
 
-func offendingCall(f Found) []recorded.Line { return f.Report("").OffendingCall() }
+func offendingCall(f Found) []recorded.Line { return f.Report("").NearestCall() }
 
 // noteCompanions keeps, for each finding of a run, the others that all its runs so far have shown.
 func (h *hunt) noteCompanions(run []outcome.Finding) {

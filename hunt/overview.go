@@ -16,17 +16,28 @@ import (
 // overviewFormat is the version of reports.CampaignFile that this code writes and reads.
 const overviewFormat = 1
 
-// Overview returns the campaign as reports render it.
+// Overview returns what the page of a hunt says about a user's programs.
 func (s *Summary) Overview(p Program, found []Told) *reports.Campaign {
 	c := &reports.Campaign{
 		Version: overviewFormat, Scenarios: p.Scenarios, Bugs: p.Bugs, Strategy: p.Strategy, Runs: s.Runs, Verdicts: s.Verdicts,
-		Doubts: s.doubts(), Warnings: s.Warnings, Scope: s.Scope, Card: s.cardTable(found...), Faults: s.Faults, Patterns: s.Patterns,
+		Doubts: s.doubts(), Warnings: s.Warnings, Scope: s.Scope, Faults: s.Faults,
 	}
-	s.Survey.fill(c)
-	c.Coverage.Marks, c.Coverage.Code = s.Marks, s.Code
+	c.Coverage.Code = s.Code
+	if p.Strategy != "" {
+		c.Strategies = s.Survey.byStrategy()
+	}
 	for _, f := range found {
 		c.Findings = append(c.Findings, f.Entry(reports.Share{Shown: s.Survey.failing[f.Finding.Signature], Of: s.Runs}))
 	}
+	return c
+}
+
+// WholeOverview is Overview for built-in scenarios. It adds the results matrix, and what the runs say about the servers.
+func (s *Summary) WholeOverview(p Program, found []Told) *reports.Campaign {
+	c := s.Overview(p, found)
+	s.Survey.fill(c)
+	c.Coverage.Marks, c.Coverage.Code, c.Patterns = s.Marks, s.Code, s.Patterns
+	c.Card.Head, c.Card.Rows, c.Card.Notes = s.VerdictCard(found).Grid()
 	accepted := s.VerdictCard(nil).Accepted
 	for _, f := range found { // one signature of a rule may be accepted, and another not
 		delete(accepted, f.Finding.Rule)
@@ -47,13 +58,8 @@ func (s *Summary) Overview(p Program, found []Told) *reports.Campaign {
 func (f Told) Entry(rate reports.Share) reports.Entry {
 	return reports.Entry{
 		ID: variantID(f.Finding.Signature, f.Variant), Scenario: f.Scenario, Seed: f.Seed.String(), Finding: f.Finding, Rate: rate,
-		Replayed: reports.Share{Shown: f.Reproduced, Of: f.Of}, Size: reports.Size(f.Size), Shrinking: f.Shrinking, Dir: f.Dir,
+		Replayed: reports.Share{Shown: f.Reproduced, Of: f.Of}, Size: reports.Size(f.Size), Shrinking: f.Shrinking, Needs: f.Needs, Dir: f.Dir,
 	}
-}
-
-func (s *Summary) cardTable(found ...Told) (t reports.Table) {
-	t.Head, t.Rows, t.Notes = s.VerdictCard(found).Grid()
-	return t
 }
 
 // doubts are the reasons for which a hunt that has found nothing does not pass.

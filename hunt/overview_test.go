@@ -31,7 +31,7 @@ func twelve(accept []string, change func(*hunt.Run)) *reports.Campaign {
 		r.Add(x)
 	}
 	s := r.Summary()
-	return s.Overview(r.Program, nil)
+	return s.WholeOverview(r.Program, nil)
 }
 
 const durable = "acked-write-durable"

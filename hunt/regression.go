@@ -205,7 +205,7 @@ func (g *regression) conclude(c *checked, lost []string, standIn bool) {
 	o := c.Exact
 	gap := strings.Join(lost, "; ")
 	if isVacuous(o) {
-		gap = cmp.Or(gap, "its run is vacuous ("+o.Reason+")")
+		gap = cmp.Or(gap, "its run tests nothing ("+o.Reason+")")
 	}
 	if unmatched := reports.UnmatchedSelectors(o); gap != "" && unmatched != "" && (g.record == nil || g.edited) {
 		gap += "; " + unmatched

@@ -189,6 +189,7 @@ type Told struct {
 	Out        string     `json:"out,omitempty"`     // that of the hunt; in a file, seen from the file, so that both can be moved
 
 	Shrinking []reports.ShrinkStep `json:"shrinking,omitempty"`
+	Needs     []reports.Need       `json:"needs,omitempty"`
 	// Variant counts the findings with its signature that its hunt has told before it.
 	Variant int `json:"variant,omitempty"`
 }
@@ -247,7 +248,7 @@ func (f *Found) Told() Told {
 	return Told{
 		Scenario: f.Scenario.Name, Seed: f.Seed, Exact: of.Exact, Processes: of.Processes, Finding: f.Finding, Plan: compact(f.Plan.JSON()), Digest: f.Outcome.Digest,
 		Size: f.Plan.Size(), Replays: f.Replays, Mismatches: f.Mismatches,
-		Hardest: card.Hardest(f.Outcome.History, f.Outcome), Dir: f.Name(), Shrinking: f.Shrinking, Variant: f.Variant,
+		Hardest: card.Hardest(f.Outcome.History, f.Outcome), Dir: f.Name(), Shrinking: f.Shrinking, Needs: f.Needs, Variant: f.Variant,
 	}
 }
 

@@ -53,7 +53,7 @@ func (f *Found) Record() reports.Record {
 		Exact: f.Scenario.Exact(), Tier: f.Scenario.Tier(), Replays: f.Replays, Mismatches: f.Mismatches,
 		ShrunkFrom: reports.Size(f.Original.Size()), ShrunkTo: reports.Size(f.Plan.Size()), ShrinkRuns: f.Runs,
 		Engine: scenarios.Engine, Go: runtime.Version(), Zoobreak: version(),
-		Notes: f.notes(), Command: f.Command, Card: f.Card, Arguments: f.Arguments, OnlyWithFaults: f.OnlyWithFaults,
+		Notes: f.notes(), Command: f.Command, Needs: f.Needs, Arguments: f.Arguments, OnlyWithFaults: f.OnlyWithFaults,
 		Commands: f.commands(), Images: f.Scenario.System.Digests(), Settings: f.Outcome.Settings,
 	}
 }

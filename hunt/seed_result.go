@@ -200,8 +200,8 @@ func completesRecipe(seed, further *recorded.Recipes) bool {
 func (run judgedRun) untested() *history.Warning {
 	o := run.Outcome
 	hung := slices.ContainsFunc(o.Findings(), func(f outcome.Finding) bool { return f.Rule == "worker-hung" })
-	what := "the run of the pattern " + cmp.Or(run.Pattern, "calm")
-	w := &history.Warning{Kind: warnings.PartlyTested, Subject: run.Pattern, Remedy: "the seed's other runs count, but what that pattern looks for was not tested"}
+	what := "a further run, which zoobreak explain " + cmp.Or(run.Pattern, "calm") + " describes,"
+	w := &history.Warning{Kind: warnings.PartlyTested, Subject: run.Pattern, Remedy: "the seed's other runs count, but what that run looks for was not tested"}
 	switch {
 	case hung && run.Plan != nil && time.Duration(run.Plan.Duration) > time.Minute: // a worker's patience is sized for runs of seconds
 		w.Subject, w.Remedy = "long outage", "let the program wait between its retries"

@@ -47,7 +47,7 @@ func (h *hunt) fromSibling(seen Found) (_ Found, ok bool) {
 		finding, _ := f.Outcome.Find(seen.Finding.Signature)
 		same := keyOf(finding) == keyOf(seen.Finding) && finding.Follows == seen.Finding.Follows
 		if same && !(&shrinking{found: &seen}).lacksPeer(f.Plan, finding) {
-			f.Finding, f.Variants = finding, seen.Variants
+			f.Finding, f.Variants, f.Needs = finding, seen.Variants, nil // those were measured for the sibling
 			f.confirmDefect()
 			if !f.of.Exact { // only one of the replays is known to show it
 				f.Reproduced, f.Of = 1, 1

@@ -128,11 +128,15 @@ func (s *Survey) addTime(r reports.SlowRun) {
 
 // fill enters what was counted into a report.
 func (s *Survey) fill(c *reports.Campaign) {
-	c.Coverage, c.Slowest = s.coverage, s.slowest
-	for _, name := range sorting.Keys(s.strategies) {
-		c.Strategies = append(c.Strategies, s.strategies[name].Strategy)
-	}
+	c.Coverage, c.Slowest, c.Strategies = s.coverage, s.slowest, s.byStrategy()
 	for _, bin := range sorting.Keys(s.costs) {
 		c.Costs = append(c.Costs, s.costs[bin])
 	}
+}
+
+func (s *Survey) byStrategy() (all []reports.Strategy) {
+	for _, name := range sorting.Keys(s.strategies) {
+		all = append(all, s.strategies[name].Strategy)
+	}
+	return all
 }

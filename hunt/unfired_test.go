@@ -12,7 +12,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/hunt"
-	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/sim/fault"
 )
@@ -78,6 +77,5 @@ func TestAFindingCountsForThePatternsThatFiredInItsRun(t *testing.T) {
 		"blackout":       {Runs: 3, Fired: 3, Failing: 2, Findings: []string{"SET-lost: x"}},
 		"custom":         {Runs: 2, Fired: 2, Failing: 2, Findings: []string{"SET-lost: x"}},
 		"storm/failover": {Runs: 2},
-	}, s.Overview(hunt.Program{}, nil).Patterns)
-	assert.Equal(t, []string{"Fault patterns: blackout, storm/failover."}, reports.Finding{Outcome: failed}.Conditions())
+	}, s.WholeOverview(hunt.Program{}, nil).Patterns)
 }

@@ -30,7 +30,7 @@ func (h *hunt) mayHaveVariants(f Found) bool {
 	return isOwnBug(f.Finding) && f.Plan != nil && f.of.Guests && h.Shard.Of == 0 && h.Wanted == "" && h.unexpected(f)
 }
 
-// place is where a report tells its reader to look first. The zero value is unknown.
+// place is the call nearest to a violation. The zero value is unknown.
 type place struct {
 	sign  int    // the kind of lead
 	calls string // a function and two callers
@@ -39,7 +39,7 @@ type place struct {
 func placeOf(f Found) (p place) {
 	const depth = 3
 	report := reports.Finding{Outcome: f.Outcome, Record: reports.Record{Finding: f.Finding}}
-	calls := report.OffendingCall()
+	calls := report.NearestCall()
 	if leads, _ := report.Leads(); len(leads) > 0 {
 		p.sign, calls = leads[0].Sign, leads[0].Calls
 	}
@@ -128,7 +128,6 @@ func (h *hunt) tell(f Found) error {
 			f.Variant++
 		}
 	}
-	f.Card = h.summary.cardTable(f.Told())
 	h.told = append(h.told, f)
 	h.summary.Mismatches += f.Mismatches
 	if h.Listen.Finding == nil {

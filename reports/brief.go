@@ -8,7 +8,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history/frames"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/internal/lib/printable"
 	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 )
 
@@ -23,41 +22,62 @@ const (
 	leastSteps  = 5
 )
 
-// Brief writes the finding on one screen: what broke, where to look, the steps that matter, and how to reproduce it. The steps
-// keep the numbers that they have in Text and in the other reports.
-func Brief(w io.Writer, f Finding) error {
-	var b strings.Builder
-	t := tell(f)
-	b.WriteString(f.Heading() + "\n" + indented(t.briefLead(f), 2))
-	detail, room := abridged(f.Finding.Detail, briefLines), t.room()
-	if lines := strings.SplitAfter(detail, "\n"); f.Finding.Property != nil && len(lines) > briefNodes+1 { // what changed comes first
-		detail = strings.Join(lines[:briefNodes], "") + "  ..."
+// Screen is what a reader sees first, in the terminal, on the page and in report.md. The plot numbers the same steps.
+type Screen struct {
+	Heading string   // what broke
+	Needs   []string // sentences
+	Lead    string   // the lines to look at, if the history blames some
+	Detail  string   // such as a traceback
+	Steps   []Row    // with the numbers that they have in the whole timeline
+	Library string   // which calls of a library have sent their requests
+}
+
+// Screen returns the first screen of the finding.
+func (f Finding) Screen() Screen { return tell(f).screen(f) }
+
+func (t timeline) screen(f Finding) Screen {
+	s := Screen{Heading: f.Heading(), Needs: f.needs(), Lead: t.briefLead(f), Detail: abridged(f.Finding.Detail, briefLines)}
+	room := t.room()
+	if lines := strings.SplitAfter(s.Detail, "\n"); f.Finding.Property != nil && len(lines) > briefNodes+1 { // what changed comes first
+		s.Detail = strings.Join(lines[:briefNodes], "") + "  ..."
 	}
 	if f.Finding.NoticedAt != nil { // the two stacks of a data race say more than any step
-		detail, room = f.Finding.Detail, briefFaults+room-briefSteps
+		s.Detail, room = f.Finding.Detail, briefFaults+room-briefSteps
 	}
-	b.WriteString(indented(detail, 2) + f.Transactions(2))
-	rows := t.brief(f, room, briefWords-len(strings.Fields(b.String())))
-	writeSteps(&b, f, rows)
-	b.WriteString(indented(t.libraryCalls(f, rows, briefLibraryCalls, t.briefLeadsWay(f)), 2))
+	if cycle := f.Transactions(0); cycle != "" {
+		s.Detail = indented(s.Detail, 0) + cycle
+	}
+	s.Steps = t.brief(f, room, briefWords-len(strings.Fields(s.Heading+" "+s.Lead+" "+s.Detail)))
+	s.Library = t.libraryCalls(f, s.Steps, briefLibraryCalls, t.briefLeadsWay(f))
+	return s
+}
+
+// Brief writes the first screen for a terminal, and how to reproduce the finding.
+func Brief(w io.Writer, f Finding) error {
+	var b strings.Builder
+	s := f.Screen()
+	b.WriteString(s.Heading + "\n" + indented(strings.Join(s.Needs, "\n"), 2) + indented(s.Lead, 2) + indented(s.Detail, 2))
+	writeSteps(&b, f, s.Steps)
+	b.WriteString(indented(s.Library, 2))
 
 	var end strings.Builder // has signatures and commands, which must stay as they are
 	for _, line := range Aftermath(f.Finding, f.Outcome) {
 		fmt.Fprintf(&end, "  %s\n", Printable(line))
 	}
 	writeNotes(&end, f)
-	fmt.Fprintf(&end, "  %s\n", f.briefOrigin())
+	fmt.Fprintf(&end, "  Seed %s: %s.\n", oneLine(f.Outcome.Seed), f.Confirmed())
 	writeCommands(&end, f)
 	_, err := io.WriteString(w, abbreviated(b.String())+end.String())
 	return err
 }
 
-func (f Finding) briefOrigin() string {
-	origin := "Seed " + oneLine(f.Outcome.Seed)
-	if f.ShrunkTo != (Size{}) {
-		origin += ", " + printable.Count(f.ShrunkTo.Faults, "fault")
-	}
-	return origin + ": " + f.Confirmed() + "."
+// Preview returns the lead and the steps of the first screen, for a finding whose hunt goes on. Each line is printable.
+func Preview(f Finding) []string {
+	var b strings.Builder
+	s := f.Screen()
+	b.WriteString(indented(s.Lead, 2))
+	writeSteps(&b, f, s.Steps)
+	return strings.Split(strings.TrimSuffix(abbreviated(b.String()), "\n"), "\n")
 }
 
 // room is how many steps one screen has. The faults beyond their share take no room from other steps.
@@ -73,7 +93,7 @@ func (t timeline) room() int {
 
 // brief returns the rows of the steps that matter most: the evidence and the chief faults, and others while words are left.
 // Where no step points into the user's code, or a disk has lost data, the steps are all that a reader has, so they fill the room.
-func (t timeline) brief(f Finding, room, words int) (rows []row) {
+func (t timeline) brief(f Finding, room, words int) (rows []Row) {
 	all, lines, blocks := t.rows(), briefLines+briefBlock, []string{f.Finding.Detail}
 	fillsRoom := !f.hasSites() || slices.ContainsFunc(t.events, func(e event) bool { return e.diskLoss })
 	for _, i := range t.chief(room) {
@@ -101,20 +121,17 @@ func (t timeline) brief(f Finding, room, words int) (rows []row) {
 			lines -= strings.Count(r.Block, "\n") + 1
 		}
 	}
-	sorting.Func(rows, func(a, b row) int { return a.number - b.number })
+	sorting.Func(rows, func(a, b Row) int { return a.Number - b.Number })
 	return rows
 }
 
 // isNeeded reports whether a story makes no sense without the event. An expiry is often all that a fault has done.
 func (e event) isNeeded() bool { return e.rank <= course || e.expiry && e.rank <= direct }
 
-// briefRow lets the beginning of a fault stand for its end and its number, and shortens the call site.
-func (e event) briefRow(r row, a *recorded.Annotations) row {
+// briefRow lets the beginning of a fault stand for its end, and shortens the call site.
+func (e event) briefRow(r Row, a *recorded.Annotations) Row {
 	if e.endsAt > 0 {
 		r.Text += ", until " + e.endsAt.String()
-	}
-	if r.Fault && !r.Contradiction {
-		r.mark = r.Remark
 	}
 	r.Site = briefSiteText(a, e.Stack)
 	if e.op != nil {

@@ -23,7 +23,7 @@ type Campaign struct {
 	Doubts     []string                         `json:"doubts,omitempty"`   // why a clean result would not count
 	Warnings   []Warning                        `json:"warnings,omitempty"` // about the test
 	Scope      *Scope                           `json:"scope,omitempty"`    // what was checked of real processes
-	Card       Table                            `json:"card"`               // each guarantee by the hardest that happened
+	Card       Table                            `json:"card,omitzero"`      // each guarantee by the hardest that happened
 	Findings   []Entry                          `json:"findings,omitempty"`
 	Planted    []Entry                          `json:"planted,omitempty"` // what came of mistakes that were made on purpose, in hunts of their own
 	Properties []Property                       `json:"properties,omitempty"`
@@ -34,8 +34,19 @@ type Campaign struct {
 	Slowest    []SlowRun                        `json:"slowest,omitempty"`
 	Recovery   []Recovery                       `json:"recovery,omitempty"`
 	Costs      []Cost                           `json:"costs,omitempty"`
-	Summary    string                           `json:"summary,omitempty"` // the very text with which the hunt ends in a terminal
-	Account    string                           `json:"account"`           // all figures, as -v shows them
+	Pass       *Pass                            `json:"pass,omitempty"`
+}
+
+// Pass is what a hunt has shown that has passed. The terminal and the page say the same from it.
+type Pass struct {
+	Headline   string   `json:"headline"`
+	Seen       []string `json:"seen,omitempty"` // sentences on what the programs declared
+	Checked    []string `json:"checked,omitempty"`
+	Fired      []string `json:"fired,omitempty"`   // the kinds of faults, with their counts
+	Allowed    []string `json:"allowed,omitempty"` // sentences on what was accepted or excused
+	NotChecked []string `json:"not_checked,omitempty"`
+	NotTested  []string `json:"not_tested,omitempty"`
+	Notes      []string `json:"notes,omitempty"` // the last says how rare a bug may remain
 }
 
 // Entry is a finding of a campaign.
@@ -48,6 +59,7 @@ type Entry struct {
 	Replayed  Share           `json:"replayed"`
 	Size      Size            `json:"size"` // of the shrunk plan
 	Shrinking []ShrinkStep    `json:"shrinking,omitempty"`
+	Needs     []Need          `json:"needs,omitempty"`
 	Dir       string          `json:"dir"`
 	Absent    bool            `json:"-"` // that directory is elsewhere, as after a merge
 }

@@ -56,6 +56,7 @@ func (c *Campaign) PropertyTable(s Standing) Table {
 // FaultTable says what the faults did.
 func (c *Campaign) FaultTable() Table {
 	t := Table{Head: []string{"fault", "planned", "fired", "had an effect", "refused"}, Notes: []string{
+		"zoobreak explain describes each kind.",
 		"A fault is refused if it is outside the fault model: it would do more damage than the service promises to survive.",
 	}}
 	for _, kind := range sorting.Keys(c.Faults) {
@@ -136,6 +137,3 @@ func took(ns int64) time.Duration {
 	}
 	return time.Duration(ns).Round(100 * time.Microsecond)
 }
-
-// RuleName is the title of the violated rule, followed by its id.
-func (e Entry) RuleName() string { return correct.Name(e.Finding.Rule) }

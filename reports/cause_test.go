@@ -40,7 +40,7 @@ func TestTheTimelineShowsTheLineWithTheCauseAndItsTrace(t *testing.T) {
 	require.Equal(t, 1, strings.Count(text, "B.java"), "a server's last line is shown as part of its trace")
 	require.Equal(t, 1, strings.Count(text, "served request"))
 	require.NotContains(t, text, "\a")
-	require.Contains(t, markdown, "\n   ```text\n       at a.B.c(B.java:1)\n   ```\n")
+	require.Contains(t, markdown, "\n  ```text\n      at a.B.c(B.java:1)\n  ```\n")
 }
 
 func TestAPanicHasAShortTitleATimelineAndAStack(t *testing.T) {

@@ -13,12 +13,12 @@ import (
 )
 
 // Line returns the line of the user's module to look at first, with the file's path from the root of the module.
-// That is where the rule is broken, or else the likeliest cause of a stall. The file is empty if no step has a call site.
+// That is the likeliest cause of a stall, or else where the rule is broken. The file is empty if no such step has a call site.
 func (f Finding) Line() (file string, line int) {
 	if !f.hasSites() {
 		return "", 0
 	}
-	calls := tell(f).firstCalls(f.Outcome.History.Annotations)
+	calls := tell(f).pointer(f.Outcome.History.Annotations)
 	if len(calls) == 0 {
 		return "", 0
 	}
@@ -35,12 +35,17 @@ func (f Finding) hasSites() bool {
 }
 
 // OffendingCall returns the whole stack around Finding.Line, innermost first: the frames of libraries, and then all of the user's.
-func (f Finding) OffendingCall() []recorded.Line {
+func (f Finding) OffendingCall() []recorded.Line { return f.stackAround(timeline.pointer) }
+
+// NearestCall is OffendingCall, or without one the last call before the violation. It tells findings apart, and blames no line.
+func (f Finding) NearestCall() []recorded.Line { return f.stackAround(timeline.firstCalls) }
+
+func (f Finding) stackAround(choose func(timeline, *recorded.Annotations) []recorded.Line) []recorded.Line {
 	if !f.hasSites() {
 		return nil
 	}
 	a, t := f.Outcome.History.Annotations, tell(f)
-	calls := t.firstCalls(a)
+	calls := choose(t, a)
 	if len(calls) == 0 {
 		return nil
 	}
@@ -62,7 +67,27 @@ func (f Finding) OffendingCall() []recorded.Line {
 	return calls
 }
 
-// firstCalls returns the line to look at first, and its callers. It is that of a stall's culprit, or else of the step that breaks
+// pointer returns the line to look at first, and its callers. Its step belongs to the story of what went wrong: the history blames it,
+// or it is evidence, or it names the subject.
+func (t timeline) pointer(a *recorded.Annotations) (calls []recorded.Line) {
+	if blamed := culpritCalls(a, t.cause.Culprit()); t.blames && len(blamed) > 0 {
+		return blamed
+	}
+	isEvidence := false
+	for _, e := range t.events {
+		own := a.Stack(e.Stack)
+		switch {
+		case len(own) == 0 || e.blameless:
+		case e.Contradiction || e.Remark == causeMark:
+			calls, isEvidence = own, true
+		case !isEvidence && e.rank <= course && cause.HasWord(e.Text, t.subject):
+			calls = own
+		}
+	}
+	return calls
+}
+
+// firstCalls returns a line near the violation, and its callers. It is that of a stall's culprit, or else of the step that breaks
 // the rule, or else of the last step of a good rank.
 func (t timeline) firstCalls(a *recorded.Annotations) []recorded.Line {
 	var broken, latest []recorded.Line
@@ -101,9 +126,6 @@ func (f Finding) defectLines() string {
 	}
 	return d.Blame() + "\n" + d.Effect + "\n" + d.Advice() + "\n"
 }
-
-// Lead is what the reports in text say about where to look.
-func (f Finding) Lead() string { return tell(f).leadText(f, true) }
 
 func (t timeline) leadText(f Finding, brief bool) string {
 	var b strings.Builder

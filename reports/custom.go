@@ -26,12 +26,16 @@ func (w wording) factText(f *history.Fact) string {
 		return fmt.Sprintf("has applied index %d, and its state is %s", f.Guest.Index, name(f.Guest.Data))
 	case f.Kind == history.FaultOn && f.Fault.Who.Kind == "leader+clients" && f.Hosts != nil && len(processesOf(f.Hosts)) > 1:
 		return "begins: " + w.hostList(processesOf(f.Hosts)) + " are cut off from the rest (isolate)"
+	case w.stopOf(f) != nil:
+		return w.stopText(f)
 	case describesRace(f):
 		return raceText(w.log, f)
 	case f.Kind == history.FaultOn && cutsMessage(f):
 		return "begins: " + w.partialText(f)
 	case f.Kind == history.FaultOn:
 		return "begins: " + clip(w.faultText(w.resolved(f), f.Hosts), 2*maxName) + aimText(f.Fault)
+	case f.Kind == history.FaultOff && f.Fault.Is("stop"):
+		return "ends"
 	case f.Kind == history.FaultOff:
 		return "ends: " + name(actor.NamedFault(w.log, w.resolved(w.beginOf(f))).Short())
 	case f.Kind == history.SessionExpired || f.Kind == history.SessionClosing:
@@ -39,7 +43,7 @@ func (w wording) factText(f *history.Fact) string {
 	case f.Kind == history.Census && w.processes:
 		return "lists the connections that are left"
 	}
-	return factText(f, w.owner) + w.requester(f)
+	return w.plainFactText(f) + w.requester(f)
 }
 
 // resolved is Resolved, except that a role such as ZooKeeper's leader says more than a number.

@@ -77,9 +77,9 @@ func beginText(op *history.Op) string {
 	case history.Release:
 		return "begins to release " + name(op.Name)
 	case history.EffectRead:
-		return "begins to read " + name(op.Name)
+		return "begins to read " + counterName(op.Name)
 	case history.EffectWrite:
-		return fmt.Sprintf("begins to write %s = %d", name(op.Name), op.Value)
+		return fmt.Sprintf("begins to write %s = %d", counterName(op.Name), op.Value)
 	case history.Event:
 		return "waits for a watch on" + onPath(op)
 	case history.Operation:

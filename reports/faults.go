@@ -51,7 +51,6 @@ var effects = map[string]string{
 	"hold":        "a request of WHO is delayed",
 	"slowthread":  "threads of WHO are late",
 	"lostreply":   "the reply to a write of WHO is lost",
-	"stop":        "WHO is stopped",
 	"quietend":    "a request of WHO is delayed, and the other clients are stopped",
 }
 

@@ -49,14 +49,3 @@ func escapePath(file string) string {
 	}
 	return b.String()
 }
-
-func links(all []Detail) string {
-	var b strings.Builder
-	for _, l := range all[:min(len(all), maxRows)] {
-		fmt.Fprintf(&b, "- [%s](%s)\n", markdown(l.Label), l.Text)
-	}
-	if len(all) > maxRows {
-		fmt.Fprintf(&b, "- %d more in %s\n", len(all)-maxRows, OutputDir)
-	}
-	return b.String()
-}

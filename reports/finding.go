@@ -123,7 +123,10 @@ func (f Finding) Headline() string {
 	return f.Outcome.Scenario + ": " + f.Shape()
 }
 
-// Shape is what happened, without names and times: the title of the rule, and the case that the signature names.
+// HeadlineHasMessage reports whether the message needs no line of its own.
+func (f Finding) HeadlineHasMessage() bool { return strings.Contains(f.Headline(), f.Finding.Message) }
+
+// Shape is what happened, in short: the title of the rule, and the case that the signature names.
 func (f Finding) Shape() string {
 	_, shape, _ := strings.Cut(f.Finding.Signature, ": ")
 	switch title := correct.Title(f.Finding.Rule); {
@@ -135,6 +138,8 @@ func (f Finding) Shape() string {
 		return "no violation found"
 	case shape == "":
 		return f.RuleName()
+	case strings.Contains(shape, "#"): // a signature has that in place of each number
+		return cmp.Or(title, f.Finding.Rule) + ": " + shortHeadline(f.Finding.Message)
 	case title != "":
 		return title + " (" + shape + ")"
 	case !strings.Contains(shape, " "): // a word says little by itself
@@ -148,7 +153,7 @@ func (f Finding) Correct() string { return correct.Answer(f.Finding.Rule) }
 
 // Shrunk says how much of the plan was needed.
 func (f Finding) Shrunk() string {
-	if f.ShrunkTo == (Size{}) {
+	if f.ShrunkFrom == (Size{}) && f.ShrunkTo == (Size{}) {
 		return "Not shrunk."
 	}
 	if f.ShrinkRuns == 0 {
@@ -188,7 +193,7 @@ func tier(o *outcome.Outcome) string {
 	if o.Exact && o.Tier != "B" {
 		return ""
 	}
-	return cmp.Or(tiers[o.Tier].Label, "tier "+oneLine(o.Tier))
+	return cmp.Or(tiers[o.Tier].Label, oneLine(o.Tier))
 }
 
 // commaSeparated joins two phrases, of which either may be empty.
@@ -208,7 +213,7 @@ func (f Finding) Origin() string {
 	return fmt.Sprintf("%s, seed %s", program, f.Outcome.Seed)
 }
 
-// Conditions says what the processes are, if they have roles, which patterns drew the faults, and where the
+// Conditions says what the processes are, if they have roles, and where the
 // program holds and breaks, as far as known.
 func (f Finding) Conditions() []string {
 	var all []string
@@ -216,7 +221,7 @@ func (f Finding) Conditions() []string {
 		label string
 		items []string
 	}{
-		{"Processes", f.Roles()}, {"Traffic", f.trafficGaps()}, {"Fault patterns", f.patterns()},
+		{"Processes", f.Roles()}, {"Traffic", f.trafficGaps()},
 		{"Holds", f.Holds}, {"Breaks", f.Breaks}, {"Not exercised", f.NotExercised},
 	} {
 		if len(c.items) > 0 {

@@ -37,7 +37,7 @@ func guestText(f *history.Fact) string {
 	case f.Guest == nil:
 		return ""
 	case f.Kind == history.FinalCheckEnded && f.Guest.Failure != nil:
-		return noted("sees the final check fail", f.Guest.Failure.Exit)
+		return noted("fails", f.Guest.Failure.Exit)
 	case f.Guest.Failure != nil:
 		return failureText(f.Guest.Failure)
 	case f.Guest.Group != nil:
@@ -74,7 +74,7 @@ func detailText(f *history.Fact, path string) string {
 	case history.LeaseGranted:
 		return fmt.Sprintf("is granted a lease of %s, which lasts at least until %s", g.TTL, g.Since.Add(g.TTL))
 	case history.FinalCheckEnded:
-		return "sees the final check succeed"
+		return "succeeds"
 	case history.AssertionEvaluated:
 		return "evaluates the assertion " + strconv.Quote(g.Data)
 	case history.AssertionUnreadable:

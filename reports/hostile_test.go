@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -33,7 +32,7 @@ func withNames(s string) Finding {
 	f.Outcome.Checks = append(f.Outcome.Checks, outcome.Check{Name: s, Reason: s, Findings: []outcome.Finding{f.Finding}})
 	f.Outcome.Faults[0].Clause, f.Outcome.Tier, f.Outcome.Digest = s, s, s
 	f.Outcome.Scenario, f.Outcome.Seed, f.Outcome.Reason = s, s, s
-	f.Severity, f.Versions, f.Card = s, s, Table{Head: slices.Repeat([]string{s}, 5), Rows: [][]string{{s, s, s, s, s}}, Notes: []string{s}}
+	f.Severity, f.Versions, f.Needs = s, s, []Need{Need(s)}
 	f.Explained = []Explanation{{Title: s, Text: []string{s}, Steps: []string{s, s}, StepsOf: s, Details: []Detail{{s, s}}, Fix: s}}
 	f.Analysis = &Analysis{Order: &Order{Model: s, Object: s}, Without: []Part{{What: s}}, Windows: []Window{{Fault: s}}, Turn: &Turn{Event: s}, Around: &Around{Part: Part{What: s}}, Cone: &Cone{Pasts: []Past{{Text: s, Unaware: []string{s}, Hosts: []Reach{{Host: s}}}}}}
 	return f
@@ -51,40 +50,24 @@ func textOf(t require.TestingT, f Finding) string {
 	return b.String()
 }
 
-// outsideFences returns the lines that are Markdown and not a code block, and the body of
-// the diagram.
-func outsideFences(report string) (prose, diagram string) {
+// outsideFences returns the lines that are Markdown and not a code block.
+func outsideFences(report string) (prose string) {
 	for i, part := range strings.Split(report, "```") {
-		switch {
-		case i%2 == 0:
+		if i%2 == 0 {
 			prose += part
-		case strings.HasPrefix(part, "mermaid\n"):
-			diagram += part
 		}
 	}
-	return prose, diagram
+	return prose
 }
 
 func TestHostileNamesStayText(t *testing.T) {
-	prose, diagram := outsideFences(markdownOf(t, withNames(hostile)))
+	prose := outsideFences(markdownOf(t, withNames(hostile)))
 	require.NotContains(t, prose, "<script")
 	require.NotContains(t, prose, "@all")
 	require.NotRegexp(t, regexp.MustCompile(`(?m)^# h`), prose)
 	require.NotContains(t, prose, "\x1b")
 	require.NotContains(t, prose, "\u202e")
-	head := 0
-	for _, line := range strings.Split(prose, "\n") {
-		if !strings.HasPrefix(line, "| ") {
-			head = 0
-			continue
-		}
-		cells := len(regexp.MustCompile(`(^|[^\\])\|`).FindAllString(line, -1))
-		if head == 0 {
-			head = cells
-		}
-		require.Equal(t, head, cells, "a table row has as many cells as its head: %s", line)
-	}
-	require.NotEmpty(t, diagram)
+	diagram := sequence(Story(withNames(hostile)), nil)
 	for _, c := range []string{"<script", "%%", "`", "|"} {
 		require.NotContains(t, diagram, c)
 	}
@@ -154,28 +137,13 @@ func TestReportFitsIntoAnIssue(t *testing.T) {
 	for _, unit := range []string{"x", "@", "|", "<", "\u00e9", "`", "\U0001F980"} {
 		t.Run(unit, func(t *testing.T) {
 			report := markdownOf(t, crowded(unit))
-			require.LessOrEqual(t, len(report), maxMarkdown)
+			require.LessOrEqual(t, len(report), 65_536)
 			require.Contains(t, report, "zoobreak replay", "the command survives")
-			require.Contains(t, report, "\n1. 2.100000s", "the story survives")
-			require.Contains(t, report, "## Plan\n\nLeft out: its 100", "what is missing is said")
+			require.Contains(t, report, ".** 2.100000s", "the story survives")
+			require.LessOrEqual(t, strings.Count(report, "\n"), markdownLines)
 			require.Less(t, strings.Count(textOf(t, crowded(unit)), "\n"), 32)
 		})
 	}
-}
-
-func TestTablesSayWhatTheyLeftOut(t *testing.T) {
-	f := lostUpdate()
-	for i := range 100 {
-		f.Outcome.Faults = append(f.Outcome.Faults, outcome.FaultCount{Clause: fmt.Sprint("pause ", i), Fired: 1})
-	}
-	require.Contains(t, markdownOf(t, f), "\n72 more left out.\n")
-	require.NotContains(t, markdownOf(t, lostUpdate()), "left out")
-}
-
-func TestPlanThatIsNoJSONIsNotShown(t *testing.T) {
-	f := lostUpdate()
-	f.Outcome.Plan = []byte("{")
-	require.Contains(t, markdownOf(t, f), "not valid JSON")
 }
 
 type brokenPipe struct{}

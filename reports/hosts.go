@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/clock"
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/internal/lib/sorting"
+	"github.com/zoobreak/zoobreak/reports/internal/actor"
 )
 
 // named gives the processes of a step the names of their hosts.
@@ -14,8 +15,29 @@ func (w wording) named(s Step) Step {
 	if s.Who == s.Actor.String() {
 		s.Who = s.Actor.NameIn(w.log)
 	}
+	if s.Who == s.Actor.String() && s.Actor.Kind == actor.Probe && s.At >= w.checksAt {
+		s.Who = "the final check"
+	}
 	s.To = s.Target.NameIn(w.log)
 	return w.withVersion(s)
+}
+
+// beginOfFinalCheck returns the end of the last probe, or of the faults, if the history has a final check. Both run as process 0.
+func beginOfFinalCheck(log *history.Log) (at clock.Instant) {
+	if !slices.ContainsFunc(log.Facts, func(f history.Fact) bool { return f.Kind == history.FinalCheckEnded }) {
+		return clock.Never
+	}
+	for i := range log.Facts {
+		if f := &log.Facts[i]; f.Kind == history.Healed {
+			at = f.At
+		}
+	}
+	for i := range log.Ops {
+		if op := &log.Ops[i]; op.Kind == history.Probe {
+			at = max(at, op.ReturnAt+1)
+		}
+	}
+	return at
 }
 
 // hostList names processes: "db1, web1 and web2".

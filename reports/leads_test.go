@@ -136,11 +136,8 @@ func TestALostWatchShowsTheEndOfItsOwnSessionAmongLaterEvents(t *testing.T) {
 
 func TestATimelineSaysThatThePlanHasMoreFaults(t *testing.T) {
 	f, _ := lostJob()
-	f.ShrunkTo.Faults = 1
-	assert.NotContains(t, tell(f).faultsLeftOut(f), "of the plan's")
-	f.ShrunkTo.Faults = 37
-	assert.Contains(t, screen(t, f), ", 37 faults: ")
-	assert.Contains(t, tell(f).faultsLeftOut(f), "The timeline numbers only 1 of the plan's 37 faults.")
+	f.Finding.Rule, f.ShrunkFrom.Faults, f.ShrunkTo.Faults = "within", 40, 37
+	assert.Contains(t, screen(t, f), "Its plan has 37 faults.")
 }
 
 func TestARealProcessExitsAndDoesNotReturn(t *testing.T) {

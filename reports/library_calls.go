@@ -19,14 +19,14 @@ const (
 // libraryCalls says through which frames of libraries the requests of some steps were sent. The user's line is often the same
 // for all of them, such as the start of a recipe. Each way is listed once, for the step that matters most, unless
 // it is among those that the report has told already.
-func (t timeline) libraryCalls(f Finding, shown []row, most int, told ...[]recorded.Line) string {
+func (t timeline) libraryCalls(f Finding, shown []Row, most int, told ...[]recorded.Line) string {
 	if !f.hasSites() {
 		return ""
 	}
 	var ways [][]recorded.Line
 	lines := make([]string, len(t.events))
 	for _, i := range t.chief(len(t.events)) {
-		if !slices.ContainsFunc(shown, func(r row) bool { return r.number == i+1 }) {
+		if !slices.ContainsFunc(shown, func(r Row) bool { return r.Number == i+1 }) {
 			continue
 		}
 		calls, how := t.events[i].libraryCalls(f.Outcome.History.Annotations)

@@ -25,6 +25,8 @@ type setting struct {
 	owner    sessionOwners
 	topic    topic
 	versions map[actor.Actor][]*history.Fact // see actor.Versions
+	stops    []stop
+	checksAt clock.Instant // from when process 0 is the final check, or clock.Never
 
 	custom      bool     // the service is not ZooKeeper
 	processes   bool     // the guests are real processes
@@ -79,6 +81,7 @@ func settingOf(f Finding) *setting {
 	log := f.Outcome.History
 	log.Upgrade()
 	s := &setting{log: log, index: held.Of(log), owner: Owners(log.Ops), custom: f.Custom(), versions: actor.Versions(log)}
+	s.stops, s.checksAt = stopsOf(f.Outcome), beginOfFinalCheck(log)
 	if s.custom {
 		s.serverRoles = f.Outcome.Processes.Servers
 	}
@@ -275,7 +278,7 @@ func (n *narrator) ops() []event {
 // one that takes no time. That of a cluster of real processes tells each end with its beginning.
 func (n *narrator) faults() (events []event) {
 	for _, s := range n.log.FaultSpans() {
-		if s.On.Seq > n.to {
+		if s.On.Seq > n.to || n.isToldByStop(s.On) {
 			continue
 		}
 		e, condensed := n.factEvent(s.On, n.faultRank(s.On)), n.custom && n.followsTraffic()
@@ -324,6 +327,8 @@ func (n *narrator) facts() (events []event) {
 			e := n.factEvent(f, decisive)
 			e.Text = ended[f.Seq]
 			events = append(events, e)
+		case n.isRestartAmidEvidence(f):
+			events = append(events, n.factEvent(f, decisive))
 		case n.evidence[f.Seq] || n.aboutServers(f):
 			events = append(events, n.factEvent(f, background))
 		case n.passed && (f.Kind == history.DeclaredLeader || f.Kind == history.DeclaredNotLeader):
@@ -333,6 +338,15 @@ func (n *narrator) facts() (events []event) {
 		}
 	}
 	return events
+}
+
+// isRestartAmidEvidence reports whether a server starts between two events of servers that contradict each other. Without that step, it
+// would seem to have forgotten something while it ran.
+func (n *narrator) isRestartAmidEvidence(f *history.Fact) bool {
+	if f.Kind != history.Started || n.custom || n.seeksCause() || f.Seq > n.to {
+		return false
+	}
+	return slices.ContainsFunc(n.proof, func(x *history.Fact) bool { return x.Server > 0 && x.Seq < f.Seq })
 }
 
 func (n *narrator) aboutServers(f *history.Fact) bool {

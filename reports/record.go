@@ -27,7 +27,7 @@ type Record struct {
 	Zoobreak   string   `json:"zoobreak,omitempty"` // its version, and revision if known
 	Notes      []string `json:"notes,omitempty"`    // caveats that a reader must know
 	Command    string   `json:"command,omitempty"`  // what replays it, if zoobreak replay does not
-	Card       Table    `json:"card,omitzero"`      // the verdict card of the hunt that found it
+	Needs      []Need   `json:"needs,omitempty"`    // of a finding in a deploy
 
 	// Commands identify the programs that ran as real processes. They are never executed.
 	Commands []outcome.Command `json:"commands,omitempty"`

@@ -170,7 +170,7 @@ func (s *Scope) addChecks(examined map[string]int, declared outcome.Declared, re
 	}
 	for _, name := range sorting.Keys(others) {
 		if examined[name] > 0 && !slices.Contains(serverChecks, name) {
-			add(cmp.Or(correct.Checker(name), "the check "+name), "a failure of another check")
+			add(cmp.Or(correct.Checker(name), "the checker "+name), "a failure of another check")
 		}
 	}
 	if realZooKeeper {

@@ -13,7 +13,7 @@ import (
 // Withdraw removes the claims of checkers whose violations were accepted, or only warned of.
 func (s *Scope) Withdraw(checkers []string) {
 	for _, name := range checkers {
-		claims, failures := []string{cmp.Or(correct.Checker(name), "the check "+name)}, []string(nil)
+		claims, failures := []string{cmp.Or(correct.Checker(name), "the checker "+name)}, []string(nil)
 		for _, check := range programChecks {
 			if check.name == name {
 				claims, failures = append(claims, s.Worded(check.holds)), append(failures, check.failure)

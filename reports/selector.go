@@ -30,7 +30,7 @@ const (
 	background             // what happened before the story begins, or within a recipe
 	aside                  // not on one screen
 	remote                 // likewise, and the first to be left out of a timeline
-	folded                 // only in LongStory
+	folded                 // in no timeline
 )
 
 // The lengths of timelines.
@@ -40,7 +40,6 @@ const (
 	maxProcessSteps = 25 // of real processes
 	maxGuestSteps   = 32 // of Go guests, which have several kinds of context
 	maxServerSteps  = 48 // of observed servers: one lost write takes three elections
-	maxUnfolded     = 150
 )
 
 // The shares of a screen that evidence and faults have, so that neither crowds out the other, or what the programs did.

@@ -112,11 +112,11 @@ func opAction(op *history.Op) string {
 	case history.Release:
 		return ended(op, "releases "+name(op.Name), "fails to release "+name(op.Name))
 	case history.EffectRead:
-		value := fmt.Sprintf("reads %s = %d (version %d)", name(op.Name), op.Value, op.Version)
+		value := fmt.Sprintf("reads %s = %d (version %d)", counterName(op.Name), op.Value, op.Version)
 		if op.Status != history.OK {
-			value = "tries to read " + name(op.Name)
+			value = "tries to read " + counterName(op.Name)
 		}
-		return ended(op, value, "fails to read "+name(op.Name))
+		return ended(op, value, "fails to read "+counterName(op.Name))
 	case history.EffectWrite:
 		return writeText(op)
 	case history.Phantom:
@@ -144,7 +144,7 @@ func acquireText(op *history.Op) string {
 }
 
 func writeText(op *history.Op) string {
-	what := fmt.Sprintf("%s = %d", name(op.Name), op.Value)
+	what := fmt.Sprintf("%s = %d", counterName(op.Name), op.Value)
 	if op.Token != 0 {
 		what += fmt.Sprintf(" with token %#x", op.Token)
 	}
@@ -223,7 +223,7 @@ func subject(f *history.Fact) (actor.Actor, string) {
 	return actor.Actor{Kind: actor.Faults}, "the simulator"
 }
 
-func factText(f *history.Fact, owner sessionOwners) string {
+func (w wording) plainFactText(f *history.Fact) string {
 	if f.Kind == history.ServiceActed && f.Service != nil {
 		return serviceText(f)
 	}
@@ -259,7 +259,7 @@ func factText(f *history.Fact, owner sessionOwners) string {
 	case history.CoreHealed:
 		return "ends all faults on servers " + f.Note + "; the other servers stay faulty"
 	}
-	if text := cmp.Or(diskText(f), guestText(f), serverText(f, owner)); text != "" {
+	if text := cmp.Or(diskText(f), guestText(f), w.serverText(f)); text != "" {
 		return text
 	}
 	return noted(string(f.Kind), f.Note) + coordinates(f)

@@ -34,7 +34,7 @@ type Step struct {
 	Site  string
 	Stack recorded.StackID
 
-	Chief   bool // it is one of the steps from which Brief chooses
+	Chief   bool // it is one of the steps of the Screen
 	Between bool // it is none of Events, and follows the one at Pos
 
 	Actor, Target actor.Actor // Who and To as typed values
@@ -79,24 +79,13 @@ func (s Step) Sentence() string { return s.Who + " " + s.Text }
 // Story selects what a reader needs in order to see the contradiction: the evidence, and
 // around it the faults, the sessions, and what the clients concerned did from the grant
 // they rely on. It is in the order of events.
-func Story(f Finding) []Step { return tell(f).steps() }
-
-// LongStory is Story with the steps that were less likely to matter. It is nil unless the finding is of real processes.
-func LongStory(f Finding) []Step {
-	if f.Outcome.History == nil {
-		return nil
+func Story(f Finding) []Step {
+	t := tell(f)
+	steps := t.steps()
+	for _, r := range t.screen(f).Steps {
+		steps[r.Number-1].Chief = true
 	}
-	n := newNarrator(f)
-	if !n.followsTraffic() {
-		return nil
-	}
-	long := cut(n.ranked(n.offers(f)), maxUnfolded, folded)
-	for i, e := range long {
-		if e.call != nil {
-			long[i].Block = strings.TrimSpace(strings.Join(append(hexLines(e.call), e.Block), "\n"))
-		}
-	}
-	return timeline{events: n.finished(long)}.steps()
+	return steps
 }
 
 // timeline is the events that were chosen for a story, in order.
@@ -105,6 +94,7 @@ type timeline struct {
 	leftOut int  // how many found no room
 	blames  bool // see narrator.blames
 	cause   cause.Cause
+	subject string // see narrator.findSubject
 
 	unconnected string // see narrator.neverConnected
 }
@@ -117,15 +107,12 @@ func tell(f Finding) timeline {
 	n := newNarrator(f)
 	all := n.ranked(n.offers(f))
 	kept := cut(all, n.length(), remote)
-	return timeline{f.markExcused(n.finished(kept)), len(all) - len(kept), n.blames(), n.cause, n.neverConnected(f)}
+	return timeline{f.markExcused(n.finished(kept)), len(all) - len(kept), n.blames(), n.cause, n.subject, n.neverConnected(f)}
 }
 
 func (t timeline) steps() (steps []Step) {
 	for _, e := range t.events {
 		steps = append(steps, e.Step)
-	}
-	for _, i := range t.chief(t.room()) {
-		steps[i].Chief = true
 	}
 	number(steps)
 	return steps

@@ -34,7 +34,7 @@ func (n *narrator) findSubject(f outcome.Finding) string {
 	if i := slices.IndexFunc(ids, func(id string) bool { return len(id) >= cause.ShortestID }); i >= 0 {
 		return ids[i]
 	}
-	return n.firstStored(chain.Identifiers(n.complaint(f)))
+	return n.firstStored(chain.Mentions(n.complaint(f)))
 }
 
 // valueOf returns the value that an operation of a workload writes, or the job that it declares done.
@@ -60,8 +60,8 @@ func (n *narrator) complaint(f outcome.Finding) string {
 
 // firstStored returns the first word that a few writes have, or "". One that many have names nothing in particular.
 func (n *narrator) firstStored(words []string) string {
-	const common, maxWords = 12, 20
-	for _, word := range words[:min(len(words), maxWords)] {
+	const common = 12
+	for _, word := range words {
 		writes := 0
 		for _, c := range n.calls {
 			if c.Effect == protocol.Writes && !c.Failed && c.From.Process != 0 && cause.HasWord(c.Request.Text, word) {
@@ -175,12 +175,17 @@ func (n *narrator) afterHandling(process int, at clock.Instant) (events []event)
 	return events
 }
 
+// isOfSibling reports whether a request is about another thing of the subject's kind, such as the next order.
+func isOfSibling(request, subject string) bool {
+	return !cause.HasWord(request, subject) && namesSibling(request, subject)
+}
+
 // linkRank ranks the call at an index of a chain. The calls that carry the subject, and those that conflict with them, are its
 // course. How a check has read the result adds nothing to that.
 func (n *narrator) linkRank(index int, l *chain.Link) rank {
 	switch {
 	case n.subject == "" || l.Of != "" && l.Of != n.subject && !n.hasFinalRead():
-	case l.Of != "" && l.Of != n.subject:
+	case l.Of != "" && l.Of != n.subject, l.Value == "" && l.Reason != chain.Own && isOfSibling(l.Request.Text, n.subject):
 		return aside
 	case l.Of == "" && n.hasFinalRead():
 		return aside

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/outcome"
 )
 
@@ -33,14 +34,8 @@ func (f Finding) Terms() []Detail {
 	all = append(all, resources(f.Outcome.History)...)
 	return append(all,
 		Detail{"plan", "The whole input of a run: operations, faults, and a timing seed (noise). Its client 1 is client A, and so on. Shrinking removes what the failure does not need."},
-		Detail{"hunt", "A search through many plans, each drawn from a seed. A finding is one distinct failure that it found."},
 		Detail{"digest", "A hash of all events of a run. Equal digests mean identical runs."},
-		Detail{"checker", "Checks one or more rules against the history. \"zoobreak explain NAME\" describes a checker, rule or fault."},
-		Detail{"precondition", "The situation in which a rule can be violated."},
 		Detail{"probe", "A client that no fault targets. It tests whether the service recovers."},
-		Detail{"naive recipe", "A lock, queue or similar primitive with a well-known bug, numbered like B13."},
-		Detail{"lesson", "A scenario of the course in docs/course that shows the same failure on a small example."},
-		Detail{"fault", "\"at 1s on read 2 for 3s\" means: at the second read after 1s of virtual time, for 3s. A fault outside the fault model is refused."},
 	)
 }
 
@@ -54,7 +49,7 @@ func resources(log *history.Log) (all []Detail) {
 		if op.Kind != history.EffectRead && op.Kind != history.EffectWrite {
 			continue
 		}
-		d := Detail{name(op.Name), "A resource outside the service, such as a counter that a lock protects. It does not check fencing tokens."}
+		d := Detail{counterName(op.Name), "A resource outside the service, such as a counter that a lock protects. It does not check fencing tokens."}
 		if op.Fenced {
 			d.Text = "A resource outside the service that rejects a fencing token older than one it has seen."
 		}
@@ -64,3 +59,5 @@ func resources(log *history.Log) (all []Detail) {
 	}
 	return all
 }
+
+func counterName(resource string) string { return held.CounterName(name(resource)) }

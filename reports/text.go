@@ -18,7 +18,7 @@ const maxNotes = 3
 func Text(w io.Writer, f Finding) error {
 	var b strings.Builder
 	t := tell(f)
-	b.WriteString(f.Heading() + "\n" + indented(t.lead(f), 2))
+	b.WriteString(f.Heading() + "\n" + indented(strings.Join(f.needs(), "\n"), 2) + indented(t.lead(f), 2))
 	if f.Finding.Quote != "" {
 		fmt.Fprintf(&b, "  Guarantee: %q\n", oneLine(f.Finding.Quote))
 	}
@@ -30,7 +30,7 @@ func Text(w io.Writer, f Finding) error {
 	if writeSteps(&b, f, t.rows()); t.leftOut > 0 {
 		fmt.Fprintf(&b, "  (%s of less relevance omitted.)\n", printable.Count(t.leftOut, "event"))
 	}
-	b.WriteString(indented(t.libraryCalls(f, t.rows(), maxLibraryCalls)+t.faultsLeftOut(f), 2))
+	b.WriteString(indented(t.libraryCalls(f, t.rows(), maxLibraryCalls), 2))
 	for _, line := range Aftermath(f.Finding, f.Outcome) {
 		fmt.Fprintf(&b, "  %s\n", Printable(line))
 	}
@@ -91,22 +91,22 @@ func writeCommands(b *strings.Builder, f Finding) {
 	}
 }
 
-// row is a step with its number and its mark in the whole timeline.
-type row struct {
+// Row is a step with its number and its mark in the whole timeline.
+type Row struct {
 	Step
-	number int
-	mark   string
+	Number int
+	Mark   string
 }
 
-func (t timeline) rows() (rows []row) {
+func (t timeline) rows() (rows []Row) {
 	steps := t.steps()
 	for i, s := range steps {
-		rows = append(rows, row{s, i + 1, Mark(s, steps)})
+		rows = append(rows, Row{s, i + 1, Mark(s, steps)})
 	}
 	return rows
 }
 
-func writeSteps(b *strings.Builder, f Finding, rows []row) {
+func writeSteps(b *strings.Builder, f Finding, rows []Row) {
 	if len(rows) == 0 {
 		b.WriteString(indented(f.Stack(), 6) + "  (No history was recorded, so there is no timeline.)\n")
 		return
@@ -121,40 +121,22 @@ func writeSteps(b *strings.Builder, f Finding, rows []row) {
 }
 
 // line takes the width of the column of times.
-func (r row) line(width int) string {
-	line := fmt.Sprintf("%4d. %*s  %s", r.number, width, r.At, oneLine(r.Sentence()))
+func (r Row) line(width int) string {
+	line := fmt.Sprintf("%4d. %*s  %s", r.Number, width, r.At, oneLine(r.Sentence()))
 	if r.Site != "" {
 		line = fmt.Sprintf("%-77s  %s ", line, oneLine(r.Site))
 	}
-	if r.mark != "" {
-		line = fmt.Sprintf("%-78s <- %s", line, oneLine(r.mark))
+	if r.Mark != "" {
+		line = fmt.Sprintf("%-78s <- %s", line, oneLine(r.Mark))
 	}
 	return strings.TrimSuffix(line, " ")
 }
 
-// faultsLeftOut explains why the faults of a timeline have other numbers than those of a large plan.
-func (t timeline) faultsLeftOut(f Finding) string {
-	shown := len(slices.DeleteFunc(t.steps(), func(s Step) bool { return s.Nth == 0 || s.Contradiction }))
-	if shown == 0 || f.ShrunkTo.Faults <= max(shown, briefFaults) {
-		return ""
-	}
-	return fmt.Sprintf("(The timeline numbers only %d of the plan's %d faults. The others did not fire, came later, or matter less.)", shown, f.ShrunkTo.Faults)
-}
-
-// Mark says which fault a step is, or that it breaks the rule: that is the last of the contradicting steps. For any other
-// step it is its Remark.
+// Mark says that a step breaks the rule, if it is the last of the contradicting steps. For any other step it is its Remark.
 func Mark(s Step, all []Step) string {
-	of := 0
-	for _, t := range all {
-		if t.Nth > 0 && t.Contradiction == s.Contradiction {
-			of++
-		}
-	}
-	switch {
-	case s.Nth == 0 || s.Contradiction && s.Nth < of:
-		return s.Remark
-	case s.Contradiction:
+	isLater := func(t Step) bool { return t.Contradiction && t.Nth > s.Nth }
+	if s.Contradiction && s.Nth > 0 && !slices.ContainsFunc(all, isLater) {
 		return "breaks the rule here"
 	}
-	return fmt.Sprintf("fault %d of %d", s.Nth, of)
+	return s.Remark
 }

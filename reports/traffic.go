@@ -210,28 +210,6 @@ func (n *narrator) callEvent(c *protocol.Call, atReply bool) event {
 	return e
 }
 
-// hexLines shows the first bytes of the binary messages of a call, for a reader who knows the protocol.
-func hexLines(c *protocol.Call) (lines []string) {
-	const word, line, most = 4, 32, 96
-	for _, m := range []*protocol.Message{&c.Request, c.Reply} {
-		if m == nil {
-			continue
-		}
-		mark := "->"
-		if m == c.Reply {
-			mark = "=>"
-		}
-		for row := range slices.Chunk(m.Binary[:min(len(m.Binary), most)], line) {
-			text := mark
-			for w := range slices.Chunk(row, word) {
-				text += fmt.Sprintf(" %x", w)
-			}
-			lines, mark = append(lines, text), "  "
-		}
-	}
-	return lines
-}
-
 // eventBetween returns an event that the history has no record of. It precedes the records of its instant.
 func (n *narrator) eventBetween(process int, at clock.Instant, text string) event {
 	return event{pos: n.positionBefore(at), between: true, rank: nearby, Step: processStep(process, at, text)}

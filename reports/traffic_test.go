@@ -83,7 +83,6 @@ func TestATimelineHasTheRequestThatRaced(t *testing.T) {
 			"web1 -> db1: GET stock => 1", "web2 -> db1: GET stock => 1", "web2 -> db1: DECR stock => 0", "web1 -> db1: DECR stock => -1",
 			who + " declares a failure: order-1 oversold",
 		}, sentencesOf(Story(f)))
-		require.Contains(t, sentencesOf(LongStory(f)), "web2 -> db1: SET other 1 => OK")
 	}
 }
 

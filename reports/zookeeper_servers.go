@@ -10,7 +10,7 @@ import (
 
 // serverText tells what a server says of itself, or nothing if there is no better word for it
 // than its kind.
-func serverText(f *history.Fact, owner sessionOwners) string {
+func (w wording) serverText(f *history.Fact) string {
 	switch f.Kind {
 	case history.Started:
 		return "starts"
@@ -33,18 +33,18 @@ func serverText(f *history.Fact, owner sessionOwners) string {
 	case history.Logged:
 		return fmt.Sprintf("has persisted zxid %s", f.Zxid)
 	case history.Committed:
-		return fmt.Sprintf("commits zxid %s: a quorum has it", f.Zxid)
+		return fmt.Sprintf("commits zxid %s", f.Zxid)
 	case history.Restored:
 		return fmt.Sprintf("loads a full tree at zxid %s (digest %016x)", f.Zxid, f.Hash)
 	case history.Applied:
-		return appliedText(f, owner)
+		return w.appliedText(f)
 	case history.SessionOpening:
-		return fmt.Sprintf("opens session %s%s", f.Session, of(f.Session, owner))
+		return fmt.Sprintf("opens session %s%s", f.Session, w.of(f.Session))
 	}
 	return ""
 }
 
-func appliedText(f *history.Fact, owner sessionOwners) string {
+func (w wording) appliedText(f *history.Fact) string {
 	what := name(f.Note)
 	if f.Code != 0 {
 		what = fmt.Sprintf("an error (%s)", f.Code)
@@ -52,13 +52,13 @@ func appliedText(f *history.Fact, owner sessionOwners) string {
 	if what == "" {
 		what = "a transaction"
 	}
-	return fmt.Sprintf("applies %s%s (zxid %s, new digest %016x)", what, of(f.Session, owner), f.Zxid, f.Hash)
+	return fmt.Sprintf("applies %s%s (zxid %s, new digest %016x)", what, w.of(f.Session), f.Zxid, f.Hash)
 }
 
 // of says whose a session is, if that is known.
-func of(s wire.SessionID, owner sessionOwners) string {
-	if c, known := owner[s]; known {
-		return " of " + ClientName(c)
+func (w wording) of(s wire.SessionID) string {
+	if c, known := w.owner[s]; known {
+		return " of " + w.log.HostName(c)
 	}
 	return ""
 }

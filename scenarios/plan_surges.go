@@ -37,6 +37,21 @@ func (s *Scenario) surges(r Role, isDialed bool) bool {
 	return !s.Settings.Omits(settings.Surge) && s.System.RoleNamed(r.Name).Surge.ByDefault(isDialed)
 }
 
+// LacksSurge reports whether with=surge may add overlapping upgrades. Only runs show which roles are dialed, so it goes by the
+// roles that the file calls servers.
+func LacksSurge(s *Scenario) bool {
+	if s.System == nil || s.Settings.Has(settings.Surge) || s.Settings.Omits(settings.Surge) {
+		return false
+	}
+	return slices.ContainsFunc(slices.Concat(s.Roles, s.service().Roles), func(r Role) bool {
+		if !s.canSurge(r) || r.Command.Previous == nil {
+			return false
+		}
+		role := s.System.RoleNamed(r.Name)
+		return !role.Surge.ByDefault(role.Server) && role.Surge.OnRequest(role.Server, true)
+	})
+}
+
 // HasSurge reports whether a step of the plan starts the next instance first.
 func (p *Plan) HasSurge() bool {
 	return slices.ContainsFunc(p.Faults, func(c fault.Clause) bool { return c.Surge })

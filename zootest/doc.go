@@ -88,7 +88,7 @@
 //	-zoobreak.report      with a seed or a plan: write its report and plots, even if it passes
 //	-zoobreak.out         the directory for reports
 //	-zoobreak.shrink      the runs to spend on searching for a smaller plan (default: the work of about 20 seeds);
-//	                      0 ends the test at the first failure
+//	                      0 leaves each plan as it was found
 //	-zoobreak.strategy    a search strategy, such as portfolio; seeds are then run numbers
 //	-zoobreak.break       with a plan or a seed: stop before this event, in the debugger if attached
 //	-zoobreak.processes   true or false: whether each client has a process of its own, in all seeds

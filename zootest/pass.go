@@ -11,8 +11,6 @@ import (
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/hunt/regression"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/sorting"
-	"github.com/zoobreak/zoobreak/reports/correct"
 )
 
 // pass says how far a result without failures reaches.
@@ -36,8 +34,8 @@ func (h *goTest) pass(r *regression.Result) {
 	}
 	ending := codeCoverage(s.Code)
 	if h.settings.Verbose {
-		text += knownDefects(s) + inFull(s)
-		ending += h.writeOverview(r, text+ending)
+		text += knownDefects(s) + describeCanary(s)
+		ending += h.writeOverview(r, p)
 		counts, _ := json.Marshal(s.PatternFaults) // it has only names and numbers
 		h.attributes(map[string]string{"pattern_faults": string(counts)})
 	}
@@ -54,22 +52,9 @@ func (h *goTest) warnIfUndeclared(s hunt.Summary) {
 	}
 }
 
-func inFull(s hunt.Summary) string {
-	var b strings.Builder
-	if s.Canary != nil {
-		printable.Fprintf(&b, "\nCanary: %v.", s.Canary)
+func describeCanary(s hunt.Summary) string {
+	if s.Canary == nil {
+		return ""
 	}
-	b.WriteString("\nPreconditions of the rules, and how often each was reached:")
-	occurred, never := s.Endangered()
-	for _, name := range occurred {
-		printable.Fprintf(&b, "\n  %6d  %s", s.Threats[name], correct.Precondition(name))
-	}
-	if len(never) > 0 {
-		printable.Fprintf(&b, "\n   never  %s", correct.Preconditions(never))
-	}
-	b.WriteString("\nFaults, and how often each had an effect:")
-	for _, kind := range sorting.Keys(s.Faults) {
-		printable.Fprintf(&b, "\n  %6d  %s", s.Faults[kind].Mattered, kind)
-	}
-	return b.String() + "\n" + verdictCard(s)
+	return printable.Sprintf("\nCanary: %v.", s.Canary)
 }

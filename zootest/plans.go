@@ -50,9 +50,6 @@ func (h *goTest) tellAlone(x regression.Plan) {
 		if s.Recipes != nil {
 			h.t.Log(declared.Seen(s.Recipes))
 		}
-		if h.settings.Verbose {
-			h.t.Log(verdictCard(s))
-		}
 	case hunt.Drifted:
 		h.warnOfDrift(1, 1)
 	case engine.Foreign:
@@ -159,7 +156,6 @@ func (h *goTest) tell(x regression.Plan) {
 		h.t.Fatalf("zootest: %s", printable.Line(x.Says))
 	case hunt.Fails:
 		h.tellFailure(x.Found, x.File)
-		h.logMatrix(h.summaryOf(x), x.Found)
 	case hunt.Drifted:
 		h.t.Log(printable.Sprintf("%s: drifted: %s. It tests nothing now. To look for another plan with the same failure: %s", x.File, x.Says, plansCommand("--refresh")))
 		h.annotate("warning", "zootest: a saved plan has drifted", x.File+": "+x.Says)

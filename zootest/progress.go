@@ -125,7 +125,7 @@ func (h *goTest) failInterrupted(c hunt.Config, s hunt.Summary) {
 		if c.Only != nil {
 			seeds = fmt.Sprint("seed ", *c.Only)
 		}
-		line = fmt.Sprintf("interrupted after run %d, with no failure in %s (%d vacuous, %d undecided)", s.Runs, seeds, s.Vacuous, s.Unknown)
+		line = fmt.Sprintf("interrupted after run %d, with no failure in %s (%d tested nothing, %d undecided)", s.Runs, seeds, s.Vacuous, s.Unknown)
 	}
 	if heldBack() {
 		h.announce(line)
@@ -153,11 +153,17 @@ func (h *goTest) announceFailure(f hunt.Found) {
 	h.announce(fmt.Sprintf("seed %v fails: %s", f.Seed, reports.Finding{Record: reports.Record{Finding: f.Finding}}.Label()))
 }
 
-// announceWithLine is for a finding after which the hunt goes on.
+// announceWithLine is for a finding after which the hunt goes on. The first also gets its steps.
 func (h *goTest) announceWithLine(f hunt.Found) {
 	report := f.Report("")
 	at := h.placeOf(report)
 	h.announce(printable.Sprintf("%s:%d: %s", at.file, at.line, report.Heading()))
+	if !h.previewed && h.test.Fails(f.Finding) {
+		h.previewed = true
+		for _, line := range reports.Preview(report) {
+			progress.Println(line)
+		}
+	}
 }
 
 // relayIfInterrupted shows the report of a finding that the go command would discard.

@@ -47,11 +47,11 @@ func (h *goTest) writeReport(w io.Writer, f hunt.Found) error {
 }
 
 // writeOverview writes the page of a hunt that has passed, and returns the line that names it.
-func (h *goTest) writeOverview(r *regression.Result, summary string) string {
+func (h *goTest) writeOverview(r *regression.Result, p regression.Pass) string {
 	root, err := filepath.Abs(out(h.t))
 	dir := filepath.Join(root, fileStem(h.t.Name()))
 	if err = cmp.Or(err, hunt.MakeOut(root)); err == nil {
-		err = reportdir.Hunt(dir, r.Overview(summary))
+		err = reportdir.Hunt(dir, r.Overview(p))
 	}
 	if err != nil {
 		h.warn(regression.Warning(warnings.MachineLimit, "report", "writing the report of the hunt: %v", err))

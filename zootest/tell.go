@@ -129,31 +129,11 @@ func (h *goTest) logAt(at place, text string) {
 	fmt.Fprintf(h.t.Output(), "%s:%d: %s\n", printable.Line(at.file), at.line, text)
 }
 
-// logMatrix logs the results matrix after a failure that is told in full.
-func (h *goTest) logMatrix(s hunt.Summary, reported ...hunt.Found) {
-	h.t.Helper()
-	if h.inFull() {
-		h.t.Log(verdictCard(s, reported...))
-	}
-}
-
 // attributes are for who reads the output of go test -json.
 func (h *goTest) attributes(all map[string]string) {
 	for _, name := range sorting.Keys(all) {
 		h.t.Attr("zoobreak."+name, printable.Line(all[name]))
 	}
-}
-
-// verdictCard is that of some runs, with links to the findings that have a report.
-func verdictCard(s hunt.Summary, reported ...hunt.Found) string {
-	var told []hunt.Told
-	for _, f := range reported {
-		told = append(told, f.Told())
-	}
-	var b strings.Builder
-	b.WriteString("Results, as numbers of runs:\n")
-	s.VerdictCard(told).Write(&b)
-	return strings.TrimSuffix(b.String(), "\n")
 }
 
 // fail reports the findings of the seeds.
@@ -189,7 +169,6 @@ func (h *goTest) fail(r *regression.Result) {
 	case advice.HowToGoOn(first) != "":
 		h.t.Log(howToGoOn(first))
 	}
-	h.logMatrix(r.Seeds.Summary, reported...)
 	var text strings.Builder
 	_ = reports.List(&text, list) // a builder takes everything
 	if text.Len() > 0 {

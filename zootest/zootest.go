@@ -278,6 +278,7 @@ type goTest struct {
 	inputLogs     inputLogs
 	reachesTest   bool // the programs of a run have captured the test
 
+	previewed bool     // the steps of a finding were shown while the hunt went on
 	isRefused bool     // see takeBackProcesses
 	flags     []string // that workers and printed commands get after those that were typed
 }

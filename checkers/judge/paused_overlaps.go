@@ -70,7 +70,7 @@ func (r *review) pausedHolder() {
 func notePausedOverlap(out *outcome.Outcome, f outcome.Finding) {
 	w := history.Warning{
 		Kind: warnings.Excused, Rule: f.Rule, Subject: f.Signature,
-		Message: "a holder that was paused for longer than its session went on beside the next, and no update was lost: " + f.Message,
+		Message: "a holder that was paused for longer than its session went on beside the next: " + f.Message,
 		Remedy:  "pass a fencing token to what the lock protects; with=pauses makes this a finding, with a plan",
 	}
 	pausedHolder.takeBack(out, among(f))

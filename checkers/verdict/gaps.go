@@ -39,7 +39,7 @@ func (g Gap) String() string {
 	case NoRuns:
 		return "nothing was run"
 	case NoConclusiveRun:
-		return "every run was vacuous"
+		return "no run tested anything"
 	case IdleChecker:
 		return g.Subject + " never had anything to examine"
 	}

@@ -19,13 +19,15 @@ import (
 type board struct {
 	p       *printer // which knows the words for it
 	cfg     hunt.Config
+	program hunt.Program
 	word    reports.Progress
 	summary hunt.Summary
 	found   []hunt.Told
 }
 
-func newBoard(p *printer, cfg hunt.Config) *board {
-	b := &board{p: p, cfg: cfg, word: reports.Progress{State: reports.Running, Doing: "Running seeds", Began: p.started, Verdicts: map[string]int{}, Failing: map[string]int{}}}
+func newBoard(p *printer, cfg hunt.Config, program hunt.Program) *board {
+	b := &board{p: p, cfg: cfg, program: program}
+	b.word = reports.Progress{State: reports.Running, Doing: "Running seeds", Began: p.started, Verdicts: map[string]int{}, Failing: map[string]int{}}
 	for _, s := range cfg.Scenarios {
 		b.word.Hunted = append(b.word.Hunted, s.Name+": "+s.Summary)
 	}
@@ -51,6 +53,8 @@ func (b *board) end(s hunt.Summary, interrupted bool) error {
 	b.summary, b.word.State, b.word.Doing = s, reports.Over, ""
 	if interrupted {
 		b.word.State = reports.Interrupted
+	} else {
+		b.word.Share = 1
 	}
 	return b.write()
 }
@@ -67,7 +71,7 @@ func (b *board) write() error {
 	if s.Runs > 0 {
 		w.Verdicts, w.Failing = s.Verdicts, s.Failing
 		var account strings.Builder
-		printSummary(&account, w.Speed, s, b.found)
+		printSummary(&account, b.program, w.Speed, s, b.found)
 		w.Account = strings.TrimSpace(account.String())
 	}
 	return ownfiles.WriteFile(file, hunt.Encode(w))

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -34,6 +35,15 @@ func TestAProgramIsUpgradedFromThePreviousOne(t *testing.T) {
 	for _, want := range []string{"is charged 2 times", "restarts as the new version", "[previous]", "[new]", "The failure needs the upgrade:", "--previous"} {
 		assert.Contains(t, r.out, want)
 	}
+	assert.Len(t, regexp.MustCompile(`(?m)HSETNX.*<- contains order-\d+$`).FindAllString(r.out, -1), 2, "both charges")
+	finding := matches(t, filepath.Join(dir, "zoobreak-out"), "*final-check*")[0]
+	page := contents(t, finding, "report.html")
+	top, _, _ := strings.Cut(page, "<nav")
+	assert.Regexp(t, `(?s)<h1>[^<]*order \d+ is charged 2 times.*needs the upgrade.*directory in which the test ran`, top)
+	assert.NotContains(t, top, `class="here"`, "no step of that order has a line")
+	assert.NotRegexp(t, `of client [AB]|Unfold|matrix`, page)
+	assert.Contains(t, page, `(previous, new)`, "the diagram has the versions")
+	assert.Contains(t, contents(t, filepath.Dir(finding), "index.html"), "needs the upgrade")
 }
 
 // stoppingServer keeps a format on its disk. Its arguments are its version, and what is wrong with it.

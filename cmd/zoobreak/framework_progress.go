@@ -17,11 +17,12 @@ import (
 
 // testProgress shows what a test is doing. It has its own clock, because one run can take minutes.
 type testProgress struct {
-	c        *cobra.Command
-	began    time.Time
-	describe atomic.Pointer[func() string]
-	printing sync.Mutex
-	stop     func() // ends the regular lines
+	c         *cobra.Command
+	began     time.Time
+	describe  atomic.Pointer[func() string]
+	previewed atomic.Bool
+	printing  sync.Mutex
+	stop      func() // ends the regular lines
 }
 
 // progressLine is its JSON line.
@@ -48,9 +49,21 @@ func (p *testProgress) current() string { return (*p.describe.Load())() }
 
 // announce prints a line at once.
 func (p *testProgress) announce(text string) {
+	p.print(printable.Sprintf("%s (%.0f s)", text, time.Since(p.began).Seconds()))
+}
+
+// preview shows the steps of the first finding that has its lines.
+func (p *testProgress) preview(f hunt.Found) {
+	if p.previewed.CompareAndSwap(false, true) {
+		for _, line := range reports.Preview(f.Report("")) {
+			p.print(line)
+		}
+	}
+}
+
+func (p *testProgress) print(text string) {
 	p.printing.Lock()
 	defer p.printing.Unlock()
-	text = printable.Sprintf("%s (%.0f s)", text, time.Since(p.began).Seconds())
 	if asJSON(p.c) {
 		_ = printJSON(p.c, progressLine{"progress", text}) // the result will meet the same error
 	} else {
@@ -74,11 +87,13 @@ func (t *frameworkTest) follow(ctx context.Context, cfg *hunt.Config) {
 		t.progress.follow(status.String)
 		if (cfg.KeepGoing || cfg.Lists()) && t.sequence.IsNews(f) { // otherwise another finding may be reported in its place
 			t.announce(f)
+			t.progress.preview(f)
 		}
 	}
 	cfg.Located = func(f hunt.Found) {
 		if t.sequence.IsNews(f) {
 			t.announce(f)
+			t.progress.preview(f)
 		}
 	}
 	t.sequence.Failing = func(f hunt.Found) {

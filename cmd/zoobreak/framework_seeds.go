@@ -80,7 +80,7 @@ func (t *frameworkTest) pass(x *regression.Result) {
 	if !x.Verbose {
 		return
 	}
-	if err := reportdir.Hunt(t.out, x.Overview(p.Headline+"\n"+r.report.String())); err != nil {
+	if err := reportdir.Hunt(t.out, x.Overview(p)); err != nil {
 		r.warn(warnings.MachineLimit, "report", "writing the report of the hunt: %v", err)
 		return
 	}

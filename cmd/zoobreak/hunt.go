@@ -48,8 +48,8 @@ func huntCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "hunt [all|SCENARIO|FILE...|PLAN]",
 		Short: "Run many seeds, then shrink and report each distinct failure",
-		Long: `Hunt runs each scenario with 300 seeds. A seed determines the plan of a run: its operations, faults and
-timing. Each distinct failure (a finding) is shrunk to a small plan, replayed, and saved with a report.
+		Long: `Hunt runs each scenario with 300 seeds, and client programs with 20, as their test would. A seed determines
+the plan of a run: its operations, faults and timing. Each distinct failure (a finding) is shrunk to a small plan, replayed, and saved with a report.
 
 The arguments are built-in scenarios, patterns such as 'recipe-*', or scenario files. A plan that a go test
 saved stands for that test. After its first finding, a hunt of your programs finishes its strong seeds and lists
@@ -273,7 +273,8 @@ func (h *plainHunt) start(t *regression.Test, cfg *hunt.Config) (err error) {
 	h.started, h.status, h.inFull = time.Now(), newStatusLine(), os.Getenv(previewedEnv) != ""
 	h.saved.ofHunt = true
 	v := self.Version()
-	h.result, h.board = hunt.Begin(*cfg, v.Version, v.Revision), newBoard(h.printer, *cfg)
+	h.result = hunt.Begin(*cfg, v.Version, v.Revision)
+	h.board = newBoard(h.printer, *cfg, h.result.Program)
 	if h.test != nil && f.result != "" {
 		if h.result.Program.Source, err = h.test.Source(); err != nil {
 			return err
@@ -324,9 +325,9 @@ func (h *plainHunt) finish(r *regression.Result) (err error) {
 	if err != nil {
 		return err
 	}
-	h.end(r, taught, interrupted)
+	h.end(r, h.result.Program, taught, interrupted)
 	h.profile(cfg.Code)
-	h.overview(h.result.Program, s.Summary, told(s.Found), taught, interrupted)
+	h.overview(r, h.result.Program, taught, interrupted)
 	if h.ctx.Err() == nil {
 		cfg.Journal.Remove() // one that stays is only read again
 	}

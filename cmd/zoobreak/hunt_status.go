@@ -39,7 +39,7 @@ func (s *searchStatus) update(summary hunt.Summary) (estimate string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.seeds, s.findings = summary.Runs, summary.Findings
-	if c := s.config; s.findings > 0 && c.Lists() && !c.KeepGoing { // it may leave out most seeds
+	if c := s.config; s.findings > 0 && !c.KeepGoing { // it may leave out most seeds, or all
 		s.estimate = ""
 	} else if c.For == 0 {
 		if a := c.Pool.Lab.Activity(); a.Runs > c.Pool.Size() {

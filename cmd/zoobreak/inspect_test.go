@@ -16,7 +16,7 @@ func TestInspectInATerminal(t *testing.T) {
 	finding, err := filepath.Abs("../../reports/page/testdata/lost-update")
 	require.NoError(t, err)
 	x := open(t, 120, 40, binary+" inspect "+finding)
-	x.shows("client B writes /lock = 1 (version 2)")
+	x.shows("client B writes the counter of /lock = 1 (version 2)")
 	x.types("previous")
 	x.shows("client B is notified that it may have lost /lock")
 	x.types("print 3")

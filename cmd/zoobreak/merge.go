@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -46,19 +45,15 @@ func merge(c *cobra.Command, files []string, result, out string) error {
 		}
 	}
 	s := all.Summary()
-	var summary strings.Builder
-	printSummary(&summary, effort(s, len(files)), s, all.Table())
 	if asJSON(c) {
 		err = printMerged(c, s, all.Table())
 	} else {
-		fmt.Fprint(c.OutOrStdout(), summary.String())
+		printSummary(c.OutOrStdout(), all.Program, effort(s, len(files)), s, all.Table())
 	}
 	if err != nil {
 		return internal(err)
 	}
-	o := overviewOf(all.Program, effort(s, len(files)), s, all.Table())
-	o.Summary = strings.TrimSpace(summary.String())
-	leaveOverview(c, out, o)
+	leaveOverview(c, out, overviewOf(all.Program, s, all.Table()))
 	return exitWith(s.Results()...)
 }
 

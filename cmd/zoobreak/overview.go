@@ -4,7 +4,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -16,15 +15,28 @@ import (
 	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/plots"
+	"github.com/zoobreak/zoobreak/scenarios"
 )
 
-// overviewOf is the report of a campaign, with the figures as the terminal shows them.
-func overviewOf(p hunt.Program, speed string, s hunt.Summary, found []hunt.Told) *reports.Campaign {
-	var account strings.Builder
-	printAccount(&account, speed, s, found)
-	o := s.Overview(p, found)
-	o.Account = strings.TrimSpace(account.String())
-	return o
+// overviewOf returns the page of a hunt.
+func overviewOf(p hunt.Program, s hunt.Summary, found []hunt.Told) *reports.Campaign {
+	if areBuiltIn(p.Scenarios) {
+		return s.WholeOverview(p, found)
+	}
+	return s.Overview(p, found)
+}
+
+// areBuiltIn reports whether a hunt is about zoobreak's own servers and recipes, and no user's.
+func areBuiltIn(names []string) bool {
+	known := everything()
+	return !slices.ContainsFunc(names, func(name string) bool {
+		i := slices.IndexFunc(known, func(s *scenarios.Scenario) bool { return s.Name == name })
+		if i < 0 {
+			return !isApache(name)
+		}
+		_, isFile := source(known[i])
+		return isFile || known[i].Test != nil
+	})
 }
 
 // leaveOverview writes the report of a campaign, data first, and says where to read on. If that fails the verdict

@@ -4,7 +4,6 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -47,12 +46,13 @@ func TestAHuntInABrowser(t *testing.T) {
 	require.Positive(t, found.Rate.Shown)
 	require.Greater(t, found.Shrinking[0].Size.Ops, found.Size.Ops)
 	require.Equal(t, found.Size, found.Shrinking[len(found.Shrinking)-1].Size)
-	requireReported(t, filepath.Join(out, found.Dir), "Results matrix", "FOUND (finding "+found.ID)
+	require.Contains(t, contents(t, out, "index.html"), "FOUND (finding "+found.ID)
+	require.NotContains(t, contents(t, filepath.Join(out, found.Dir), "report.html"), "FOUND", "the results matrix has one place")
 	dir := aRace(t)
 	require.Contains(t, zoobreak(t, "analyse", dir).out, "Porcupine finds no linearization")
 	requireATurn(t, dir)
 	requireSchemas(t, out)
-	requireReported(t, dir, "Severity: safety", "reproduced 20 of 20 in fresh processes", " export "+dir, "The fix")
+	requireReported(t, dir, "severity: safety", "reproduced 20 of 20 in fresh processes", " export "+dir, "The fix")
 
 	first := contents(t, out, "index.html")
 	require.NoError(t, os.Remove(filepath.Join(out, "index.html")))
@@ -62,29 +62,20 @@ func TestAHuntInABrowser(t *testing.T) {
 	readPages(t, browser.For(t), out, dir)
 }
 
-func TestThePageOfAHuntShowsTheSummaryOfTheTerminal(t *testing.T) {
-	slowtest.EndToEnd(t)
+func TestThePageOfAHuntIsDrawnFromData(t *testing.T) {
 	t.Parallel()
-	p := browser.For(t)
-	for _, c := range []struct{ args, first, has, lacks string }{
-		{"register --seeds 8", "8 seeds", "Checked: linearizable, progress.", "fault ended"},
-		{"recipe-lock --seeds 12", "12 seeds", "Checked: ", "0 seeds"},
-		{"register --bug forgets", "  Signature: ", "1 failed", "fault ended"},
-		{"register --seeds 8 -v", "8 runs in", "linearizable", "All figures"},
+	for _, c := range []struct{ args, has, lacks string }{
+		{"register --seeds 8", "<h2>8 seeds", "Findings"},
+		{"recipe-lock --seeds 12", "<h3>Not tested</h3>", "0 seeds"},
+		{"register --bug forgets", "1 finding in", "Signature:"},
+		{"register --seeds 8 -v", "<li>linearizable</li>", "All figures"},
 	} {
 		out := t.TempDir()
-		r := zoobreak(t, append([]string{"hunt", "--out", out}, strings.Fields(c.args)...)...)
-		summary := regexp.MustCompile(`(?sm)^(` + c.first + `.*)^(report|first finding): `).FindStringSubmatch(r.out)
-		require.NotNil(t, summary, r.out)
-		require.NoError(t, p.Go("file://"+filepath.Join(out, "index.html")))
-		var visible, all string
-		require.NoError(t, p.Ask("document.body.innerText", &visible))
-		require.NoError(t, p.Ask("document.body.textContent", &all))
-		for line := range strings.Lines(summary[1]) {
-			require.Contains(t, visible, strings.TrimSpace(line), c.args)
-		}
-		require.Contains(t, visible, c.has)
-		require.NotContains(t, all, c.lacks)
+		zoobreak(t, append([]string{"hunt", "--out", out}, strings.Fields(c.args)...)...)
+		page := contents(t, out, "index.html")
+		require.Contains(t, page, c.has, c.args)
+		require.NotContains(t, page, c.lacks, c.args)
+		require.NotContains(t, page, "<pre", "no part is a cut of the terminal")
 	}
 }
 
@@ -115,13 +106,12 @@ func withoutSpans(page string) string {
 	return regexp.MustCompile(`</?span[^>]*>`).ReplaceAllString(page, "")
 }
 
-// requireReported holds the data of a finding to their schemas, and looks for texts in its reports.
+// requireReported holds the data of a finding to their schemas, and looks for texts in its page.
 func requireReported(t *testing.T, dir string, texts ...string) {
 	requireSchemas(t, dir)
 	page := withoutSpans(contents(t, dir, "report.html"))
 	for _, text := range texts {
 		require.Contains(t, page, text)
-		require.Contains(t, contents(t, dir, "report.md"), text)
 	}
 }
 

@@ -23,7 +23,7 @@ func TestPlayInATerminal(t *testing.T) {
 	}
 	x.types("next A")
 	x.types("next A")
-	screen := x.shows("client A reads /lock = 0")
+	screen := x.shows("client A reads the counter of /lock = 0")
 	require.Contains(t, screen, "client A    believes that it holds /lock")
 	require.Contains(t, screen, "next (Enter)", "all of it is on one screen")
 	x.types("pause A 6")

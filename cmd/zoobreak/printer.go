@@ -28,6 +28,7 @@ import (
 type printer struct {
 	toldStart     bool
 	toldUnchecked bool
+	previewed     bool // the steps of a finding were shown while the hunt went on
 	config        hunt.Config
 
 	c       *cobra.Command
@@ -45,7 +46,6 @@ type printer struct {
 	saved   publisher
 	drafts  []string          // the names of the findings that were saved as they were seen
 	list    []reports.Finding // of a hunt that lists its bugs
-	summary strings.Builder   // for the page of the hunt
 	started time.Time
 	err     error
 }
@@ -217,7 +217,16 @@ func (p *printer) saveFinished(f hunt.Found) {
 		if p.config.Lists() && err == nil && !p.json { // the rest of the strong seeds can take a minute
 			p.clearProgress()
 			printable.Fprintf(os.Stderr, "%s\n", sighting(f, dir))
+			p.preview(f)
 		}
+	}
+}
+
+// preview shows the steps of the first finding that has its lines.
+func (p *printer) preview(f hunt.Found) {
+	if !p.previewed {
+		p.previewed = true
+		fmt.Fprintln(os.Stderr, strings.Join(reports.Preview(f.Report("")), "\n"))
 	}
 }
 
@@ -358,16 +367,16 @@ func told(found []hunt.Found) (all []hunt.Told) {
 	return all
 }
 
-func (p *printer) end(r *regression.Result, taught group, interrupted bool) {
+func (p *printer) end(r *regression.Result, program hunt.Program, taught group, interrupted bool) {
 	s, found := r.Seeds.Summary, told(r.Seeds.Found)
 	activity := p.config.Pool.Lab.Activity()
 	if p.json {
 		line := lineOfSummary(s)
 		line.RunsByPurpose = activity.ByPurpose
 		printJSON(p.c, line)
+		return
 	}
 	p.clearProgress()
-	defer p.keepSummary()()
 	if interrupted {
 		fmt.Fprintln(p.out, "\ninterrupted: the results cover the seeds that finished")
 	}
@@ -377,12 +386,12 @@ func (p *printer) end(r *regression.Result, taught group, interrupted bool) {
 	}
 	if p.verbose {
 		fmt.Fprintln(p.out, activity.Purposes())
-		printAccount(p.out, p.speed(s, time.Duration(s.WallNS)), s, found)
+		printAccount(p.out, program, p.speed(s, time.Duration(s.WallNS)), s, found)
 		printCode(p.out, s.Code, math.MaxInt)
 		printFindings(p.out, own, taught)
 		return
 	}
-	if len(found)+len(taught.found) == 0 && r.Status == verdict.Pass {
+	if isPass(r, taught) {
 		p.pass(r)
 		return
 	}
@@ -406,21 +415,17 @@ func (p *printer) pass(r *regression.Result) {
 	}
 }
 
-// keepSummary records what is printed until stop is called, so that the page of the hunt has the same text. Under --json
-// it is only recorded.
-func (p *printer) keepSummary() (stop func()) {
-	terminal := p.out
-	p.out = io.MultiWriter(terminal, &p.summary)
-	if p.json {
-		p.out = &p.summary
-	}
-	return func() { p.out = terminal }
+func isPass(r *regression.Result, taught group) bool {
+	return len(r.Seeds.Found)+len(taught.found) == 0 && r.Status == verdict.Pass
 }
 
-// overview leaves the report of the campaign.
-func (p *printer) overview(program hunt.Program, s hunt.Summary, found []hunt.Told, taught group, interrupted bool) {
-	o := overviewOf(program, p.speed(s, time.Duration(s.WallNS)), s, found)
-	o.Summary, o.Planted = strings.TrimSpace(p.summary.String()), taught.entries()
+// overview leaves the page of the hunt.
+func (p *printer) overview(r *regression.Result, program hunt.Program, taught group, interrupted bool) {
+	o := overviewOf(program, r.Seeds.Summary, told(r.Seeds.Found))
+	o.Planted = taught.entries()
+	if isPass(r, taught) {
+		r.Pass().AddTo(o)
+	}
 	if interrupted {
 		o.Doubts = append(o.Doubts, "it was interrupted")
 	}

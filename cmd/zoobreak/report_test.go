@@ -54,7 +54,7 @@ func TestReportForToolsOfOthers(t *testing.T) {
 	require.Contains(t, contents(t, dir, "history.edn"), ":nemesis")
 	require.Contains(t, contents(t, dir, "perfetto.json"), `"traceEvents":[{`)
 	require.Contains(t, contents(t, dir, "shiviz.log"), "\nserver-1 {\"server-1\":1}\n")
-	require.Contains(t, contents(t, dir, "happens-before.dot"), "client B writes /lock = 1 (version 2)")
+	require.Contains(t, contents(t, dir, "happens-before.dot"), "client B writes the counter of /lock = 1 (version 2)")
 }
 
 // What continuous integration shows of a hunt: each check, and the story of what it found.
@@ -85,7 +85,7 @@ func TestReportOfAnOlderFinding(t *testing.T) {
 	require.NoError(t, os.Remove(filepath.Join(dir, "history.jsonl")))
 	require.Zero(t, zoobreak(t, "report", dir).code)
 	require.Contains(t, contents(t, dir, "report.html"), `"messages":null`)
-	require.Contains(t, contents(t, dir, "report.txt"), "11. 6.329951s  client B writes /lock = 1 (version 2)")
+	require.Contains(t, contents(t, dir, "report.txt"), "11. 6.329951s  client B writes the counter of /lock = 1 (version 2)")
 	require.Equal(t, 1, zoobreak(t, "check", dir).code, "it is judged as well")
 }
 
@@ -117,7 +117,7 @@ func TestAnalyse(t *testing.T) {
 	require.Nil(t, a["turn"], "it is likely from the beginning")
 	page := contents(t, dir, "report.html")
 	require.Contains(t, page, "The fixed version, naive-b13-fixed, passes the same plan. With other latencies it shows the finding in 0 of 40 runs")
-	require.Contains(t, page, "When client B begins to write /lock = 1, at 6.327000s, no message can have informed it of this: client A writes /lock = 1")
+	require.Contains(t, page, "When client B begins to write the counter of /lock = 1, at 6.327000s, no message can have informed it of this: client A writes /lock = 1")
 	require.Contains(t, contents(t, dir, "report.md"), "## What it depends on")
 }
 

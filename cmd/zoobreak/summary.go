@@ -24,31 +24,40 @@ import (
 
 // printSummary shows a whole campaign: what was run, what really happened to whom, how far a clean result
 // reaches, and what was found.
-func printSummary(w io.Writer, speed string, s hunt.Summary, found []hunt.Told) {
-	printAccount(w, speed, s, found)
+func printSummary(w io.Writer, p hunt.Program, speed string, s hunt.Summary, found []hunt.Told) {
+	printAccount(w, p, speed, s, found)
 	printFindings(w, group{found: found, failing: s.Failing, seeds: s.Seeds})
 }
 
-// printAccount shows all of it but what was found.
-func printAccount(w io.Writer, speed string, s hunt.Summary, found []hunt.Told) {
+// printAccount shows all of it but what was found. What is about the servers, and the results matrix, are only for built-in scenarios.
+func printAccount(w io.Writer, p hunt.Program, speed string, s hunt.Summary, found []hunt.Told) {
+	isBuiltIn := areBuiltIn(p.Scenarios)
 	printSeen(w, s)
 	printWarnings(w, s.Warnings, true)
 	printable.Fprintf(w, "\n%s\n", speed)
 	t := tabwriter.NewWriter(w, 2, 0, 2, ' ', 0)
 	printVerdicts(t, s)
 	printAccepted(t, s)
-	printChecks(t, s)
-	printThreats(t, s)
+	printChecks(t, s, isBuiltIn)
 	printMeasured(t, s)
 	printFaults(t, s)
-	printPatterns(t, s)
-	printMarks(t, s)
+	if isBuiltIn {
+		printThreats(t, s)
+		printPatterns(t, s)
+		printMarks(t, s)
+	}
 	t.Flush()
-	printRecovery(w, s)
+	if isBuiltIn {
+		printRecovery(w, s)
+	}
 	fmt.Fprintln(w)
 	printScope(w, s)
 	printAimed(w, s, true)
-	s.VerdictCard(found).Write(w)
+	if isBuiltIn {
+		s.VerdictCard(found).Write(w)
+	} else if s.Findings == 0 {
+		fmt.Fprintln(w, s.VerdictCard(nil).Bound())
+	}
 	printGaps(w, s)
 }
 
@@ -64,7 +73,7 @@ func printBrief(w io.Writer, s hunt.Summary, subject string, keptGoing bool) {
 	var verdicts []string
 	for _, v := range []struct{ verdict, meaning string }{
 		{"pass", "passed"}, {"fail", "failed"}, {"accepted", "had only accepted findings"},
-		{"vacuous", "vacuous (nothing to check, or no fault fired)"}, {"unknown", "undecided"},
+		{"vacuous", "tested nothing (nothing to check, or no fault fired)"}, {"unknown", "undecided"},
 	} {
 		if n := s.Verdicts[v.verdict]; n > 0 {
 			verdicts = append(verdicts, fmt.Sprint(n, " ", v.meaning))
@@ -160,13 +169,13 @@ func printGaps(w io.Writer, s hunt.Summary) {
 		}
 	}
 	for _, h := range s.Hollow {
-		printable.Fprintf(w, "vacuous: %s\n", h)
+		printable.Fprintf(w, "not tested: %s\n", h)
 	}
 }
 
 func printVerdicts(w io.Writer, s hunt.Summary) {
 	for _, v := range []struct{ verdict, told string }{
-		{"pass", "pass"}, {"fail", "fail"}, {"accepted", "have only accepted findings"}, {"vacuous", "are vacuous"}, {"unknown", "are undecided"},
+		{"pass", "pass"}, {"fail", "fail"}, {"accepted", "have only accepted findings"}, {"vacuous", "test nothing"}, {"unknown", "are undecided"},
 	} {
 		if n := s.Verdicts[v.verdict]; n > 0 {
 			printable.Fprintf(w, "runs that %s\t%d\n", v.told, n)
@@ -188,9 +197,12 @@ func printAccepted(w io.Writer, s hunt.Summary) {
 	}
 }
 
-func printChecks(w io.Writer, s hunt.Summary) {
+func printChecks(w io.Writer, s hunt.Summary, ofServers bool) {
 	printable.Fprintf(w, "\ncheck\texamined\n")
 	for _, name := range sorting.Keys(s.Examined) {
+		if !ofServers && reports.IsServerCheck(name) {
+			continue
+		}
 		if purpose := correct.Checker(name); purpose != "" && len(s.Endings) > 0 {
 			printable.Fprintf(w, "%s\t%d\t%s\n", name, s.Examined[name], purpose)
 		} else {

@@ -93,7 +93,7 @@ func warnOfFallBack(why error) {
 
 // tierBLost returns the warning of a hunt that falls back. It leaves out the compiler's errors, which fallBack prints once.
 func tierBLost(why error) history.Warning {
-	const mode, lost = "tier B", "the test runs without " + onlyInTierB
+	const mode, lost = "the deterministic runtime", "the test runs without " + onlyInTierB
 	if unfit := new(overlay.UnfitError); errors.As(why, &unfit) {
 		return warnings.ModeLost(mode, unfit.Release, lost, "select an earlier release of Go with GOTOOLCHAIN, or update zoobreak")
 	}

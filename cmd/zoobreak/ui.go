@@ -51,12 +51,10 @@ func listen(c *cobra.Command, s *ui.Server, address, page string) error {
 	return internal(s.Serve(ctx, l))
 }
 
-// openUI opens the directory. There need not be one yet: a hunt leaves word of how far it is once there is.
+// openUI opens a directory of findings.
 func openUI(dir string) (*ui.Server, error) {
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
-		if err := hunt.MakeOut(dir); err != nil {
-			return nil, usage("%v", err)
-		}
+		return nil, usage("there is no directory %s; give the one that a hunt has written, or create it to watch the next hunt", dir)
 	}
 	if _, err := os.Stat(filepath.Join(dir, hunt.FindingFile)); err == nil {
 		return nil, usage("%s is one finding; ui needs the directory that contains it: %s", dir, filepath.Dir(dir))

@@ -32,7 +32,7 @@ func (b *Book) addOfModels() {
 		b.add(e)
 	}
 	for _, r := range habits.Rules() {
-		e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote, Text: []string{"A test with strict=2 checks it. The signature has the name of the habit."}}
+		e := &Entry{Kind: rule, Name: r.ID, Summary: r.Quote, Text: []string{"Each test of clients checks it. The signature has the name of the habit."}}
 		e.detail(right, correct.Answer(r.ID))
 		e.Commands = []Command{{"zoobreak replay DIR", "replays a finding that names it"}}
 		b.add(e)

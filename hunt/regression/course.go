@@ -96,7 +96,16 @@ func (t *Test) fixedSeeds() (scenarios.Seeds, error) {
 	if t.Settings.Seeds == settings.NoSeeds && t.ofFramework { // see RunsAtLeastOnce
 		return scenarios.Seeds{First: 1, Last: 1}, nil
 	}
-	return scenarios.ParseSeeds(cmp.Or(t.Settings.Seeds, fmt.Sprint("1..", t.Front.Seeds)))
+	return scenarios.ParseSeeds(cmp.Or(t.Settings.Seeds, fmt.Sprint("1..", t.usualSeeds())))
+}
+
+// usualSeeds gives programs with strong seeds the same default in a hunt as in their test.
+func (t *Test) usualSeeds() uint64 {
+	isOther := func(s *scenarios.Scenario) bool { return s.Test != nil || inProcess(s) || !scenarios.HasStrongSeeds(s) }
+	if t.inGo || slices.ContainsFunc(t.Scenarios, isOther) {
+		return t.Front.Seeds
+	}
+	return min(t.Front.Seeds, defaults.TestSeeds)
 }
 
 // goesOnUnasked is for a hunt of real systems that is limited by time: their first failure is often not the one that matters.

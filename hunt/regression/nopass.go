@@ -154,7 +154,7 @@ func (s *Seeds) describeGaps(gaps []verdict.Gap, a Advice) string {
 	case faults != "":
 		return fmt.Sprintf("%s.\n%s", proveNothing(s.Runs), faults)
 	}
-	return fmt.Sprintf("%s: %d vacuous, %d undecided.%s", proveNothing(s.Runs), s.Runs-s.Unknown, s.Unknown, s.inconclusive.remedies(a))
+	return fmt.Sprintf("%s: %d tested nothing, %d undecided.%s", proveNothing(s.Runs), s.Runs-s.Unknown, s.Unknown, s.inconclusive.remedies(a))
 }
 
 func (s *Seeds) describeStalls() string {

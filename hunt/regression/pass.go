@@ -1,7 +1,6 @@
 package regression
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,7 +9,6 @@ import (
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/hunt"
 	"github.com/zoobreak/zoobreak/internal/lib/printable"
-	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/scenarios"
 	"github.com/zoobreak/zoobreak/scenarios/faults/races"
@@ -20,25 +18,33 @@ import (
 
 // Pass is what every front end prints for a hunt that has passed. Its text is printable.
 type Pass struct {
-	Headline string
-	Lines    []string
+	reports.Pass
+	Lines    []string          // all of it but the headline, for a terminal
 	Warnings []reports.Warning // that only a pass has; they have been through Shown
 }
 
-// Pass says in a few lines how much ran and what was checked, what was accepted or excused, and what the largest gap is.
+// Pass says how much ran, what was checked, which faults fired, what was accepted or excused, and what was not tested.
 // Call it after Shown has seen the other warnings, so that it knows which acceptances were needed.
 func (r *Result) Pass() Pass {
 	s := r.Seeds
-	p := Pass{Headline: r.headline(), Warnings: r.Shown(r.untested()...)}
+	p := Pass{Warnings: r.Shown(r.untested()...)}
 	accepted, unused := r.acceptances()
 	if !r.FaultsOff {
 		p.Warnings = append(p.Warnings, r.Shown(unused...)...)
 	}
-	lines := slices.Concat(s.seen(declared.Counts(s.Recipes)), r.checked(), accepted, s.excused(), s.unchecked())
-	if r.Verbose {
-		lines = slices.Concat(s.seen(Seen(s.Summary)), r.checkedInFull(), accepted, s.excused(), s.tried())
+	p.Pass = reports.Pass{
+		Headline: r.headline(), Seen: s.seen(declared.Counts(s.Recipes)), Checked: r.checked(), Fired: s.fired(),
+		Allowed: slices.Concat(accepted, s.excused()), NotChecked: s.unchecked(), NotTested: r.gaps(),
+		Notes: slices.Concat(s.threads(r.Verbose), lostreply.Lines(s.Writes, r.Verbose), NeverHeld(s.Declared), s.searched(), []string{s.bound()}),
 	}
-	for _, line := range slices.Concat(lines, s.threads(r.Verbose), lostreply.Lines(s.Writes, r.Verbose), NeverHeld(s.Declared), s.searched(), r.gaps()) {
+	seen, checked, details := p.Seen, slices.Concat(listLine("Checked", p.Checked), eachLine("Not checked", p.NotChecked)), []string(nil)
+	if r.Verbose {
+		seen, details = s.seen(Seen(s.Summary)), slices.Concat(caveats.Lines(s.Aimed, true), races.Lines(s.Orders, true))
+	}
+	if r.Verbose && s.Scope != nil {
+		checked = s.Scope.Lines()
+	}
+	for _, line := range slices.Concat(seen, checked, listLine("Faults that fired", p.Fired), p.Allowed, details, eachLine("Not tested", p.NotTested), p.Notes) {
 		p.Lines = append(p.Lines, printable.Line(line))
 	}
 	return p
@@ -52,7 +58,7 @@ func (r *Result) headline() string {
 		text = count(plans, "saved plan") + " and " + text
 	}
 	if s.Vacuous > 0 {
-		text += fmt.Sprintf(" (%d vacuous)", s.Vacuous)
+		text += fmt.Sprintf(" (%d of which tested nothing)", s.Vacuous)
 	}
 	text += " passed"
 	if s.FurtherRuns > 0 {
@@ -81,11 +87,16 @@ func Seen(s hunt.Summary) string {
 	return declared.Seen(&shown)
 }
 
-// Overview returns the report of a hunt that has passed. Summary is what its front end has printed.
-func (r *Result) Overview(summary string) *reports.Campaign {
+// Overview returns the page of a test that has passed.
+func (r *Result) Overview(p Pass) *reports.Campaign {
 	c := r.Seeds.Summary.Overview(hunt.Begin(r.Seeds.Config, "", "").Program, nil)
-	c.Summary = strings.TrimSpace(summary)
+	p.AddTo(c)
 	return c
+}
+
+// AddTo makes the pass the top of a hunt's page. It replaces the scope, which would say the same again.
+func (p Pass) AddTo(c *reports.Campaign) {
+	c.Pass, c.Scope, c.Warnings = &p.Pass, nil, slices.Concat(c.Warnings, p.Warnings)
 }
 
 // Excused returns the line of a pass that names what was excused, for a plan that no seeds follow.
@@ -138,28 +149,6 @@ func (s *Seeds) searched() (lines []string) {
 	return lines
 }
 
-// tried says which faults had an effect, which aimed ones have fired, and which races were run.
-func (s *Seeds) tried() []string {
-	var kinds []string
-	for _, kind := range sorting.Keys(s.Faults) {
-		if n := s.Faults[kind].Mattered; n > 0 {
-			kinds = append(kinds, fmt.Sprint(n, " ", kind))
-		}
-	}
-	effects := fmt.Sprintf("Faults that had an effect: %s.", cmp.Or(strings.Join(kinds, ", "), "none"))
-	return slices.Concat([]string{effects}, s.patternFaults(), caveats.Lines(s.Aimed, true), races.Lines(s.Orders, true))
-}
-
-// patternFaults says how many faults each pattern has wasted.
-func (s *Seeds) patternFaults() []string {
-	var parts []string
-	for _, name := range sorting.Keys(s.PatternFaults) {
-		t := s.PatternFaults[name]
-		parts = append(parts, fmt.Sprintf("%s %d/%d/%d", name, t.Armed, t.Fired, t.Mattered))
-	}
-	return listLine("Faults of each pattern that were planned/fired/had an effect", parts)
-}
-
 // Extent counts the runs of a hunt, and its seeds if some had several runs.
 func Extent(s hunt.Summary) string {
 	switch {
@@ -186,6 +175,14 @@ func listLine(label string, items []string) []string {
 		return nil
 	}
 	return []string{label + ": " + strings.Join(items, ", ") + "."}
+}
+
+// eachLine returns a line for each item.
+func eachLine(label string, items []string) (lines []string) {
+	for _, item := range items {
+		lines = append(lines, label+": "+item+".")
+	}
+	return lines
 }
 
 func count(n int, noun string) string {

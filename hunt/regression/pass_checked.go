@@ -35,7 +35,7 @@ var topics = []topic{
 	{"agreement of replicas", []string{"states", opname.ReplicasAgree}, ""},
 	{"recovery", []string{"service-recovers"}, ""},
 	{"the final check", []string{"final-check"}, ""},
-	{"habits", []string{habits.CheckerName}, ""},
+	{"that routine work resumes", []string{habits.CheckerName}, ""},
 	{"reconnects", []string{"clients"}, declared.Reconnected},
 	{"crashes, hangs", []string{"processes", "programs", "background-crash", "busy-thread", "test", "run"}, ""},
 }
@@ -47,7 +47,7 @@ const mostNames = 6
 func (r *Result) checked() []string {
 	s := r.Seeds
 	if s.Recipes == nil && s.Scope == nil { // the program is a service, and not a client
-		return listLine("Checked", abridge(s.proven(sorting.Keys(s.Examined))))
+		return abridge(s.proven(sorting.Keys(s.Examined)))
 	}
 	names := abridge(slices.Concat(s.provenProperties(), s.provenAssertions(), s.proven(r.Checkers)))
 	unproven := s.Summary.Unproven.Checkers
@@ -61,14 +61,7 @@ func (r *Result) checked() []string {
 			names = append(names, s.Scope.Worded(t.name))
 		}
 	}
-	return listLine("Checked", names)
-}
-
-func (r *Result) checkedInFull() []string {
-	if r.Seeds.Scope == nil {
-		return r.checked()
-	}
-	return r.Seeds.Scope.Lines()
+	return names
 }
 
 func (s *Seeds) proven(checkers []string) []string {

@@ -145,21 +145,37 @@ func TestAWarningOfAFewRunsLeavesTheVerdict(t *testing.T) {
 	assert.Equal(t, verdict.Undecided, statusWith(3))
 }
 
-func TestAPassNamesItsLargestGap(t *testing.T) {
+func TestAPassNamesWhatFiredAndEachGap(t *testing.T) {
 	s := scenarios.Guests("s", 3, 2, 4*time.Second, 10*time.Second, func(*guest.Process, []workloads.Op) {})
 	s.Production = true
 	r := passOf(nil, hunt.Run{})
 	r.Advice = Advice{Restarts: "add kills", Thorough: "add thorough"}
 	r.Seeds.Config.Scenarios, r.Seeds.Faults["cut"] = []*scenarios.Scenario{s}, outcome.Totals{Armed: 1, Fired: 1}
-	assert.Equal(t, "Not tested: restarts of your program; add kills.", r.gaps()[0])
+	r.Seeds.Faults["stop"], r.Seeds.Faults["clockrate"] = outcome.Totals{Armed: 70, Fired: 61}, outcome.Totals{Armed: 1}
+	assert.Subset(t, r.Pass().Lines, []string{
+		"Faults that fired: 1 cut, 61 stop (several faults at one request).",
+		"Not tested: restarts of your program; add kills.",
+		"Not tested: what production can do over minutes; add thorough.",
+		"Not tested: wrong clocks, slow hosts, disk errors, lost data; see docs/faults.md.",
+	})
 	s.KillGuests()
-	assert.Equal(t, "Not tested: what production can do over minutes; add thorough.", r.gaps()[0])
+	r.Seeds.Faults["clockrate"] = outcome.Totals{Armed: 1, Fired: 1}
+	assert.Equal(t, []string{"what production can do over minutes; add thorough", "slow hosts, disk errors, lost data; see docs/faults.md"}, r.gaps())
+}
+
+func TestThePageOfAPassHasOnlyWhatWasChecked(t *testing.T) {
+	r := passOf(nil, hunt.Run{})
+	c := r.Overview(r.Pass())
+	assert.Equal(t, []string{`"balanced"`, `"sorted"`, "mutual exclusion", "stalls", "crashes, hangs"}, c.Pass.Checked, "no update was declared")
+	assert.Empty(t, c.Card.Rows, "the results matrix is for built-in scenarios")
+	assert.Empty(t, c.Properties, "and so are the rules of the servers")
+	assert.Nil(t, c.Scope, "it would repeat the pass")
 }
 
 func TestUndecidedRunsDoNotLowerTheBound(t *testing.T) {
 	r := Result{Test: &Test{}, Seeds: &Seeds{Summary: hunt.Summary{Runs: 200, Unknown: 190, Vacuous: 4}}}
 	p := r.Pass()
-	assert.Equal(t, "10 seeds (4 vacuous) passed", p.Headline)
+	assert.Equal(t, "10 seeds (4 of which tested nothing) passed", p.Headline)
 	assert.Contains(t, p.Lines, "Bugs rarer than 1 in 2 seeds may remain.")
 	assert.Contains(t, p.Warnings[0].Message, "190 of 200 runs have no verdict")
 }

@@ -118,8 +118,8 @@ func TestTheConeOfALostUpdate(t *testing.T) {
 	require.Equal(t, []int{202, 5}, []int{c.Of, len(c.Pasts)})
 	require.Less(t, c.Events, 130, "what the servers did afterwards is no part of it")
 	last := c.Pasts[4]
-	require.Equal(t, "client B begins to write /lock = 1", last.Text)
-	require.Equal(t, []string{"client A writes /lock = 1 (version 1), at 5.194027s"}, last.Unaware)
+	require.Equal(t, "client B begins to write the counter of /lock = 1", last.Text)
+	require.Equal(t, []string{"client A writes the counter of /lock = 1 (version 1), at 5.194027s"}, last.Unaware)
 	require.Contains(t, last.Hosts, reports.Reach{Host: "client A", Event: 134, At: 1577053425}, "it waited for the lock by then")
 	for _, p := range c.Pasts[:4] {
 		require.Empty(t, p.Unaware, p.Text)

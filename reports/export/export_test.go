@@ -69,7 +69,7 @@ func TestPerfetto(t *testing.T) {
 			ends[e.Tid] = e.Ts + e.Dur
 		}
 	}
-	for _, name := range []string{"server 3/role/leading", "client B/holds//lock", "client B/events/writes /lock = 1 (version 2)", "server 1/messages/79 bytes from client B"} {
+	for _, name := range []string{"server 3/role/leading", "client B/holds//lock", "client B/events/writes the counter of /lock = 1 (version 2)", "server 1/messages/79 bytes from client B"} {
 		require.True(t, names[name], name)
 	}
 }

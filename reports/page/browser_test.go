@@ -86,7 +86,7 @@ func TestTimeTravel(t *testing.T) {
 	p, show := open(t)
 	require.NoError(t, p.Look(1280, 900, "light", "screen"))
 	show(lostUpdate(t))
-	require.Contains(t, ask[string](t, p, eventText), "client B writes /lock = 1 (version 2)", "it begins where the contradiction is complete")
+	require.Contains(t, ask[string](t, p, eventText), "client B writes the counter of /lock = 1 (version 2)", "it begins where the contradiction is complete")
 	require.Contains(t, ask[string](t, p, stateText), "1 (version 2)")
 
 	require.NoError(t, p.Ask(`document.getElementById("moment").focus()`, nil))

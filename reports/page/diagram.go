@@ -1,6 +1,7 @@
 package page
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/zoobreak/zoobreak/history"
@@ -25,8 +26,9 @@ type diagram struct {
 	Messages [][]int  `json:"messages"` // each the instant, from which lane, to which, its bytes, and how long it was under way
 	Stages   [][]int  `json:"stages"`   // for each of travel.Stages, the events at which a server moved it
 
-	Servers []int `json:"servers"` // the lanes of servers
-	Trees   []int `json:"trees"`   // the words that name a server's znodes
+	Versions []string `json:"versions"` // that follow the name of each lane
+	Servers  []int    `json:"servers"`  // the lanes of servers
+	Trees    []int    `json:"trees"`    // the words that name a server's znodes
 
 	Pasts map[int][]int `json:"pasts,omitempty"` // of the events that contradict each other: see pasts
 
@@ -103,8 +105,10 @@ func (d *diagram) say(text string) int {
 
 func (d *diagram) lanes(hosts []actor.Actor, log *history.Log) {
 	d.actors = hosts
+	versions := actor.Versions(cmp.Or(log, &history.Log{}))
 	for lane, a := range hosts {
 		d.Lanes = append(d.Lanes, d.say(a.NameIn(log)))
+		d.Versions = append(d.Versions, actor.VersionsText(versions[a]))
 		if a.Kind == actor.Server {
 			d.Servers = append(d.Servers, lane)
 		}

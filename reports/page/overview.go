@@ -5,7 +5,6 @@ import (
 	"encoding/base64"
 	"html/template"
 	"io"
-	"strings"
 
 	"github.com/zoobreak/zoobreak/reports"
 )
@@ -25,14 +24,6 @@ type huntPage struct {
 	Policy string
 	Style  template.CSS
 	Plots  map[string]template.HTML
-}
-
-// Figures returns the account of the hunt, unless the summary has it, as after -v.
-func (h huntPage) Figures() string {
-	if len(h.Summary) > len(h.Account) && strings.Contains(h.Summary, h.Account) {
-		return ""
-	}
-	return h.Account
 }
 
 // Overview writes the report of a campaign, which leads to those of its findings. It has no script.

@@ -128,9 +128,18 @@ function bar(svg, b) {
   make("title", {}, r, word(b.text));
   if (height < 16) return;
   const text = word(b.text), [x, room] = gap(b, text.length * letter), letters = Math.floor(room / letter);
+  if (b.kind === "fault" && letters < text.length) { // a short fault has its label beside it
+    if (isFreeAfter(b, text.length * letter)) return make("text", { x: where.x + where.width + markSize + 3, y: middle(b.lane) + 4 - raised(b) }, svg, text);
+  }
   if (letters < 2) return;
   const label = make("text", { x, y: middle(b.lane) + 4 - raised(b) }, svg, text.length > letters ? text.slice(0, letters - 1) + "…" : text);
   if (b.kind !== "value") label.setAttribute("class", "on");
+}
+
+// isFreeAfter reports whether so many pixels after a fault have no other fault of its row.
+function isFreeAfter(b, pixels) {
+  const end = view.x[b.to] + markSize + pixels;
+  return !data.bars.some(o => o !== b && o.kind === "fault" && raised(o) === raised(b) && o.from >= b.from && view.x[o.from] < end);
 }
 
 // gap is where a bar has room for its label between the steps that stand on it: the first place
@@ -187,20 +196,19 @@ function steps(svg) {
       make("text", { class: "time", x: x - 4, y: 12 }, svg, (data.at[i] / 1e6).toFixed(4) + "s");
       time = x;
     }
-    const tight = x - (last[data.lane[i]] ?? -100) < 1.6 * markSize;
-    if (!tight) last[data.lane[i]] = x;
-    const size = tight ? 3 : markSize;
-    const shape = bad ? make("rect", { x: x - size, y: y - size, width: 2 * size, height: 2 * size, transform: `rotate(45 ${x} ${y})` }, svg) : make("circle", { cx: x, cy: y, r: size }, svg);
+    const at = last[data.lane[i]] = Math.max(x, (last[data.lane[i]] ?? -100) + 2.6 * markSize), size = markSize; // no number covers another
+    if (at > x) make("line", { class: "row", x1: x, x2: at, y1: y - size - 3, y2: y - size }, svg);
+    const shape = bad ? make("rect", { x: at - size, y: y - size, width: 2 * size, height: 2 * size, transform: `rotate(45 ${at} ${y})` }, svg) : make("circle", { cx: at, cy: y, r: size }, svg);
     shape.setAttribute("class", "step" + bad);
-    if (!tight && data.story.includes(i)) make("text", { class: "number" + bad, x, y: y + 4 }, svg, data.story.indexOf(i) + 1);
+    if (data.story.includes(i)) make("text", { class: "number" + bad, x: at, y: y + 4 }, svg, data.story.indexOf(i) + 1);
   }
 }
 
 function names() {
-  find("names").replaceChildren(...[null, ...data.lanes].map(n => {
+  find("names").replaceChildren(...[null, ...data.lanes].map((n, row) => {
     const e = document.createElement("div");
     e.style.height = (n === null ? head : rowHeight) + "px";
-    if (n !== null) e.textContent = word(n).replace("resource ", "");
+    if (n !== null) e.textContent = word(n).replace("resource ", "") + data.versions[row - 1];
     return e;
   }));
 }
@@ -218,10 +226,10 @@ function nearest(e) {
 }
 
 function zoom(by) {
-  const s = find("scroller"), share = (s.scrollLeft + s.clientWidth / 2) / s.scrollWidth;
+  const s = find("scroller"), offset = Math.min(Math.max(view.x[view.event] - s.scrollLeft, margin()), s.clientWidth - margin());
   view.zoom = Math.min(200, view.zoom * Math.max(by, s.clientWidth / s.scrollWidth)); // out as far as the whole run
   draw();
-  s.scrollLeft = share * s.scrollWidth - s.clientWidth / 2;
+  s.scrollLeft = view.x[view.event] - offset; // the selected event stays in view
 }
 
 // ---- time travel
@@ -324,9 +332,9 @@ function show(event, scroll) {
   if (scroll && (x < s.scrollLeft + 20 || x > s.scrollLeft + s.clientWidth - 20)) s.scrollLeft = x - s.clientWidth / 2;
 }
 
-// step goes to the next event, or back, of whom the reader has chosen.
+// step goes to the next of some events, or back. Without those it goes to the next event of the host that the reader has chosen.
 function step(by, among) {
-  const lane = Number(find("whose").value);
+  const lane = among ? -1 : Number(find("whose").value);
   let i = view.event + by;
   while (i >= 0 && i < count && (among && !among.has(i) || lane >= 0 && data.lane[i] !== lane)) i += by;
   if (i >= 0 && i < count) show(i, true);
@@ -416,6 +424,7 @@ function copying() {
     () => { getSelection().selectAllChildren(find("command")); find("copy").textContent = "Selected"; })); // it may not be allowed
 }
 
+if (location.search === "?list") Object.assign(find("list"), { href: "../", hidden: false }); // the command ui has linked here
 relocate();
 copying();
 if (count) {
@@ -423,7 +432,7 @@ if (count) {
   find("sent").hidden = !data.messages;
   find("known").hidden = !data.pasts;
   find("moment").max = count - 1;
-  data.lanes.forEach((n, lane) => { const o = element("option", word(n)); o.value = lane; find("whose").append(o); });
+  data.lanes.forEach((n, lane) => data.lane.includes(lane) && find("whose").append(new Option(word(n), lane)));
   names();
   fit();
   listen();

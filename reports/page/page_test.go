@@ -121,11 +121,12 @@ func TestFaultsDoNotHideEachOther(t *testing.T) {
 // aCampaign has something in each part, and s wherever a file may have a text.
 func aCampaign(s string) *reports.Campaign {
 	found := reports.Entry{ID: s, Scenario: s, Seed: s, Rate: reports.Share{Shown: 3, Of: 100}, Replayed: reports.Share{Shown: 19, Of: 20}, Dir: s}
-	found.Finding.Rule, found.Finding.Quote = s, s
+	found.Finding.Rule, found.Finding.Message, found.Needs = s, s, []reports.Need{reports.Need(s), reports.NeedsUpgrade}
 	absent := found
 	absent.Absent = true
 	return &reports.Campaign{
-		Scenarios: []string{s}, Bugs: []string{s}, Strategy: s, Runs: 100, Verdicts: map[string]int{s: 97, "fail": 3}, Doubts: []string{s}, Summary: s, Account: s,
+		Scenarios: []string{s}, Bugs: []string{s}, Strategy: s, Runs: 100, Verdicts: map[string]int{s: 97, "fail": 3}, Doubts: []string{s},
+		Pass:     &reports.Pass{Headline: s, Seen: []string{s}, Checked: []string{s}, Allowed: []string{s}, NotChecked: []string{s}, NotTested: []string{s}, Notes: []string{s}},
 		Card:     reports.Table{Head: []string{s}, Rows: [][]string{{"FOUND " + s}}, Notes: []string{s}},
 		Findings: []reports.Entry{found, absent}, Planted: []reports.Entry{found}, Faults: map[string]outcome.Totals{s: {Armed: 4, Fired: 3, Mattered: 2, Refused: 1}},
 		Properties: []reports.Property{{Rule: s, Standing: reports.Failed, Runs: 100, Threatened: 9, Broken: 3}, {Rule: s, Threat: s, Standing: reports.NeverThreatened}},

@@ -21,10 +21,8 @@ type view struct {
 	Script template.JS
 
 	F       reports.Finding
-	Against []outcome.Check // the checkers that found something
-	Content []outcome.Check // those that looked, and did not
+	Screen  reports.Screen
 	Steps   []travel.Step
-	Long    []travel.Step // empty if it has no more than Steps
 	Why     []reason
 	Answer  []outcome.Mismatch // what a client was told, where that is wrong, and what it should have been
 	Plan    string
@@ -47,15 +45,7 @@ func look(f reports.Finding) view {
 	model := travel.ModelOf(f)
 	moments := model.Moments
 	v := view{F: f, Steps: model.Steps, Answer: f.Finding.Mismatches, Plan: indented(f.Outcome.Plan), Diagram: draw(f, model)}
-	for _, c := range f.Outcome.Checks {
-		switch {
-		case len(c.Findings) > 0:
-			v.Against = append(v.Against, c)
-		case c.Examined > 0:
-			v.Content = append(v.Content, c)
-		}
-	}
-	v.Long = longStory(f, v.Steps)
+	v.Screen = f.Screen()
 	v.Cycle = cycleOf(f.Finding.Transactions)
 	v.Why = reasons(v.Steps, moments)
 	v.Cone = coneOf(f.Analysis, moments)

@@ -3,7 +3,6 @@ package plots
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/zoobreak/zoobreak/clock"
@@ -37,6 +36,7 @@ type chart struct {
 	faults     []faultBar
 	marks      []mark
 	calls      []peerCall
+	locks      []lockLane // each has one of the last rows
 	found      [kinds]int // marks of each kind before thinning
 	kept       [kinds]int
 }
@@ -50,6 +50,7 @@ func collect(o *outcome.Outcome, model *travel.Model, v violation) *chart {
 	c.faults = faultsOf(log, c.end)
 	c.axis = axisAround(c.instantsToShow(log, v), seconds(c.end))
 	c.assignRows(log, model.Hosts)
+	c.addLockLanes(log, v)
 	labels := textStyle(plainText).Width("faults")
 	for _, name := range c.rows {
 		labels = max(labels, textStyle(plainText).Width(name))
@@ -93,20 +94,8 @@ func (c *chart) assignRows(log *history.Log, hosts []actor.Actor) {
 	versions := actor.Versions(log)
 	for i, a := range shown {
 		c.rowOf[a] = i
-		c.rows = append(c.rows, shownUpTo(a.NameIn(log), 24)+versionsText(versions[a]))
+		c.rows = append(c.rows, shownUpTo(shownUpTo(a.NameIn(log), 24)+actor.VersionsText(versions[a]), 64))
 	}
-}
-
-// versionsText lists the versions that a process has run, as in " (previous, new)". The bars of the faults show when they changed.
-func versionsText(starts []*history.Fact) string {
-	var names []string
-	for _, f := range starts {
-		names = append(names, string(f.Version))
-	}
-	if names == nil {
-		return ""
-	}
-	return " " + shownUpTo("("+strings.Join(slices.Compact(names), ", ")+")", 40)
 }
 
 // lastInstant is the end of the run, never zero.

@@ -74,6 +74,7 @@ func (p TimelinePlot) Draw(f Format) ([]byte, error) {
 		l.drawRows()
 		l.drawAxis()
 		l.drawMarks()
+		l.drawLocks()
 		l.drawCalls(c.calls)
 		l.drawWaits()
 		v.drawLine(g, c.axis, l.bottom(), top)

@@ -17,7 +17,7 @@ import (
 
 const badgeRadius, pinHeight vg.Length = 6.5, 17
 
-// keyStep is a step of the report that violates the rule, is the cause of that, or is a chief step of the user's code.
+// keyStep is a step of the first screen.
 type keyStep struct {
 	travel.Step
 	isCause bool
@@ -26,6 +26,7 @@ type keyStep struct {
 // violation is what the plots show of a finding. It is empty for a run without one.
 type violation struct {
 	message  []string // in lines
+	evidence []uint64
 	steps    []keyStep
 	calls    []peerCall
 	instants []float64 // that the time axis must cover
@@ -37,7 +38,7 @@ func violationOf(f reports.Finding, story []travel.Step) (v violation) {
 	}
 	log := f.Outcome.History
 	v.message = wrapped(f.Finding.Message, textStyle(plainText), width-2*edge)
-	v.calls = callsIn(story)
+	v.calls, v.evidence = callsIn(story), f.Finding.Evidence
 	cause := []uint64{f.Finding.Cause}
 	for i := range log.Ops {
 		op := &log.Ops[i]
@@ -53,13 +54,13 @@ func violationOf(f reports.Finding, story []travel.Step) (v violation) {
 	}
 	for _, s := range story {
 		isCause := s.Pos != 0 && !s.Between && slices.Contains(cause, s.Pos)
-		if s.Contradiction || isCause || s.Site != "" && s.Chief {
+		if s.Chief {
 			v.steps = append(v.steps, keyStep{s, isCause})
 			v.instants = append(v.instants, seconds(s.At))
 		}
 	}
 	for _, s := range story {
-		if s.Fault || len(v.steps) < 2 { // a single event, such as a failed assertion, needs what led to it
+		if s.Fault || s.Contradiction || len(v.steps) < 2 { // a single event, such as a failed assertion, needs what led to it
 			v.instants = append(v.instants, seconds(s.At))
 		}
 	}

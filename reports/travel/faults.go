@@ -27,6 +27,9 @@ const backoff = "TCP waits to retransmit"
 func FaultsOf(log *history.Log) (all []Fault) {
 	healing := slices.IndexFunc(log.Facts, func(f history.Fact) bool { return f.Kind == history.Healed })
 	for _, s := range log.FaultSpans() {
+		if s.On.Fault.Is("stop") { // its parts say what it does
+			continue
+		}
 		if s.Off == nil && healing >= 0 && log.Facts[healing].Seq > s.On.Seq {
 			s.Off = &log.Facts[healing]
 		}

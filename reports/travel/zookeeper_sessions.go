@@ -19,6 +19,7 @@ const (
 
 // sessions tracks the owner of each session, and the sessions that are open on each server.
 type sessions struct {
+	log    *history.Log
 	owner  map[wire.SessionID]int
 	open   map[int][]wire.SessionID // by server
 	ended  map[wire.SessionID]bool
@@ -26,12 +27,12 @@ type sessions struct {
 }
 
 func newSessions(log *history.Log) *sessions {
-	return &sessions{owner: reports.Owners(log.Ops), open: map[int][]wire.SessionID{}, ended: map[wire.SessionID]bool{}, latest: map[actor.Actor]wire.SessionID{}}
+	return &sessions{log: log, owner: reports.Owners(log.Ops), open: map[int][]wire.SessionID{}, ended: map[wire.SessionID]bool{}, latest: map[actor.Actor]wire.SessionID{}}
 }
 
 func (s *sessions) name(id wire.SessionID) string {
 	if c, known := s.owner[id]; known {
-		return reports.ClientName(c)
+		return s.log.HostName(c)
 	}
 	return id.String()
 }

@@ -25,7 +25,7 @@ function address(dir, file) { return encodeURIComponent(dir) + "/" + encodeURICo
 
 function link(dir, file, text) {
   const a = element("a", text);
-  a.href = address(dir, file);
+  a.href = address(dir, file) + (file === "report.html" ? "?list" : ""); // the report then links back
   return a;
 }
 
@@ -69,7 +69,7 @@ function announce(findings) {
 
 // ---- the hunt
 
-const verdicts = { pass: "pass", fail: "fail", vacuous: "are vacuous", unknown: "are undecided" };
+const verdicts = { pass: "pass", fail: "fail", vacuous: "test nothing", unknown: "are undecided" };
 
 function bar(h) {
   const parts = Object.keys(verdicts).filter(v => h.verdicts[v]).map(v => {
@@ -150,6 +150,12 @@ function say(text, how) {
 
 const events = new EventSource("events");
 events.onopen = () => say("Live", "live");
-events.onmessage = e => show(JSON.parse(e.data));
+// The list is empty when the page loads, so the browser cannot return to the reader's place by itself.
+addEventListener("pagehide", () => sessionStorage.setItem("place", scrollY));
+events.onmessage = e => {
+  const isFirst = !now;
+  show(JSON.parse(e.data));
+  if (isFirst) scrollTo(0, Number(sessionStorage.getItem("place")));
+};
 events.onerror = () => say("zoobreak ui does not answer. This is its last update.", "lost");
 setInterval(() => { if (now && now.hunt) find("doing").textContent = doing(now.hunt); }, 1000);

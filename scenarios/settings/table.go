@@ -200,7 +200,7 @@ var Rows = []Row{
 		field:   func(s *Settings) value { return toggle{&s.Cover} },
 	},
 	{
-		Name: "verbose", Short: "v", Help: "print findings in full, with counts and the results matrix",
+		Name: "verbose", Short: "v", Help: "print findings in full, and passes with all counts",
 		Affects: Hunt,
 		field:   func(s *Settings) value { return toggle{&s.Verbose} },
 	},

@@ -1,6 +1,11 @@
 package actor
 
-import "github.com/zoobreak/zoobreak/history"
+import (
+	"slices"
+	"strings"
+
+	"github.com/zoobreak/zoobreak/history"
+)
 
 // Versions returns the starts of each process that has two versions, in order.
 func Versions(log *history.Log) map[Actor][]*history.Fact {
@@ -11,4 +16,16 @@ func Versions(log *history.Log) map[Actor][]*history.Fact {
 		}
 	}
 	return all
+}
+
+// VersionsText lists the versions that a process has run, as in " (previous, new)". The faults show when they changed.
+func VersionsText(starts []*history.Fact) string {
+	var names []string
+	for _, f := range starts {
+		names = append(names, string(f.Version))
+	}
+	if names == nil {
+		return ""
+	}
+	return " (" + strings.Join(slices.Compact(names), ", ") + ")"
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/binary"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,6 +22,22 @@ const shortestWord = 4
 func Identifiers(text string) []string {
 	words := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '-' })
 	return slices.DeleteFunc(words, func(w string) bool { return len(w) < shortestWord || !strings.ContainsFunc(w, unicode.IsDigit) })
+}
+
+// numbered matches a thing and its number, as people write them.
+var numbered = regexp.MustCompile(`\b(\pL{3,}) #?(\d+)\b`)
+
+// Mentions returns what a message may be about: its identifiers, and then each way in which a key spells "order 4".
+func Mentions(message string) []string {
+	const mostOfEach = 20
+	words := Identifiers(message)
+	words = words[:min(len(words), mostOfEach)]
+	for _, m := range numbered.FindAllStringSubmatch(message, mostOfEach) {
+		for _, separator := range []string{"-", ":", "/", "_", ""} {
+			words = append(words, m[1]+separator+m[2])
+		}
+	}
+	return words
 }
 
 // traceable returns the word by which a written value can be followed. If the client has encoded the value, as in base64, that
@@ -137,9 +154,8 @@ func isInBody(m *protocol.Message, value string) bool {
 // followMention adds the requests that wrote something which the message of a failure names, such as the id of a payment,
 // with what they did and what conflicted with them. A word that many requests have names nothing.
 func (s *search) followMention(a Anchor) {
-	const common, maxWords = 12, 20
-	words := Identifiers(a.Message)
-	for _, word := range words[:min(len(words), maxWords)] {
+	const common = 12
+	for _, word := range Mentions(a.Message) {
 		writes := filter(s.calls, func(c *protocol.Call) bool {
 			return c.Effect == protocol.Writes && !c.Failed && c.Request.Arrived <= a.Until && cause.HasWord(c.Request.Text, word)
 		})

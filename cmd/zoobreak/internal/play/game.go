@@ -94,6 +94,7 @@ func (g *Game) Do(line string) (answer string, over bool) {
 // Act is Do for who looks by himself: it says nothing if something has happened.
 func (g *Game) Act(line string) (said string, over bool) {
 	name, argument, _ := strings.Cut(strings.TrimSpace(line), " ")
+	name = strings.ToLower(name) // the buttons begin with a capital
 	if name == "?" {
 		name = "help"
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/internal/lib/sorting"
 	"github.com/zoobreak/zoobreak/reports"
 	"github.com/zoobreak/zoobreak/reports/travel"
@@ -172,7 +173,7 @@ func ownerFirst(znode string) string {
 func (s state) resources() (lines []string) {
 	for of, has := range s.State { //tidy:order-free sorted below
 		if name, ok := strings.CutPrefix(of, "resource "); ok && has["value"] != "" {
-			lines = append(lines, fmt.Sprintf("%s = %s, written by %s", name, has["value"], has["written by"]))
+			lines = append(lines, fmt.Sprintf("%s = %s, written by %s", held.CounterName(name), has["value"], has["written by"]))
 		}
 	}
 	sorting.Values(lines)

@@ -73,7 +73,7 @@ func (g *Game) add(c fault.Clause) error {
 
 // whom reads who a fault is for, and for how long it lasts.
 func (g *Game) whom(argument string) (who fault.Who, d clock.Span, err error) {
-	name, text, _ := strings.Cut(argument, " ")
+	name, text, _ := strings.Cut(hostKind.ReplaceAllString(argument, ""), " ")
 	if who, err = g.who(name); err != nil {
 		return who, 0, err
 	}
@@ -84,8 +84,12 @@ func (g *Game) whom(argument string) (who fault.Who, d clock.Span, err error) {
 	return who, clock.Span(lasts), err
 }
 
-// who reads A, 2, leader, follower or servers.
+// hostKind is the word before a host's letter or number on the screen.
+var hostKind = regexp.MustCompile(`(?i)^(client|server) +`)
+
+// who reads A, client A, 2, server 2, leader, follower or servers.
 func (g *Game) who(name string) (fault.Who, error) {
+	name = hostKind.ReplaceAllString(name, "")
 	plan := g.now().plan
 	if n, err := strconv.Atoi(name); err == nil && n >= 1 && n <= plan.Servers {
 		return fault.Server(n), nil

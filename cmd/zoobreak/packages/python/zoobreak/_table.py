@@ -63,7 +63,7 @@ SETTINGS = {
     "cover": (
         "", "measure code coverage, and list the error handling that no run reached"),
     "verbose": (
-        "", "print findings in full, with counts and the results matrix"),
+        "", "print findings in full, and passes with all counts"),
 }
 # The numbers that some switches take.
 LEVELS = {
