@@ -198,8 +198,18 @@ func midpoint(settled *history.Fact) clock.Instant {
 	return settled.Guest.Since.Add(settled.At.Sub(settled.Guest.Since) / 2)
 }
 
+// lacksTrueState reports whether the servers are the user's, and none has reported a node.
+func (x *run) lacksTrueState() bool {
+	isReport := func(f history.Fact) bool { return f.Kind == history.NodeChanged || f.Kind == history.Restored }
+	return x.GuestServers && !x.ZooKeeper && !slices.ContainsFunc(x.Facts, isReport)
+}
+
 func checkDeclarations(x *run, r *checkers.Result) {
 	if !slices.ContainsFunc(x.Facts, func(f history.Fact) bool { return f.Kind.Declares() }) {
+		return
+	}
+	if x.lacksTrueState() && slices.ContainsFunc(x.Facts, func(f history.Fact) bool { return isView(&f) || f.Kind == history.DeclaredRegistered }) {
+		r.Undecided("a program declares a view or a registration, but zoobreak cannot see what these servers store; use a final check")
 		return
 	}
 	d := newLedger(x.Index)

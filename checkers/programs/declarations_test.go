@@ -49,6 +49,16 @@ func TestViewConverges(t *testing.T) {
 	}
 }
 
+func TestAViewOfAnUnseenStoreIsNoFinding(t *testing.T) {
+	s := &script{}
+	s.fact(history.Fact{Kind: history.Started, Server: 1, Client: history.ServerAsClient(1)})
+	s.view("blue")
+	s.heal().settle()
+	got := programs.Declarations().Check(&s.log)
+	require.Empty(t, got.Findings)
+	require.Equal(t, outcome.Unknown, got.Verdict)
+}
+
 func TestTheEvidenceOfAStaleViewHasTheFirstMissedChange(t *testing.T) {
 	s := staleView()
 	missed := s.log.Facts[len(s.log.Facts)-1].Seq
