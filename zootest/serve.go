@@ -61,7 +61,7 @@ func (h *goTest) serve(b blueprint) {
 		os.Exit(1)
 	}
 	writeInputs()
-	if !resumeTest(memory != nil && memory.Changes().IsChanged()) {
+	if !resumeTest(h.mayHaveChanged(memory)) {
 		os.Exit(0)
 	}
 }
@@ -82,6 +82,14 @@ func (h *goTest) enterWorker() {
 	h.shareAcceptances()
 	provideArtifactDir(h.t)
 	layer.Pause()
+}
+
+// mayHaveChanged is true of memory that could not be watched, so that no check after Hunt passes blindly.
+func (h *goTest) mayHaveChanged(memory *memwatch.Watch) bool {
+	if memory == nil {
+		return h.scenario.HasInProcessGuests()
+	}
+	return memory.Changes().IsChanged()
 }
 
 // provideArtifactDir keeps the first run from making the directory, which would end with that run.
