@@ -36,3 +36,10 @@ func TestAFurtherRunWithFaultsCanCompleteARecipe(t *testing.T) {
 	require.Len(t, incomplete(run(1, waited), run(0, acquired)), 1, "the lock works only without faults")
 	require.Empty(t, incomplete(run(1, acquired), run(1, recorded.Recipes{Arrivals: 1})), "a further run makes no hunt vacuous")
 }
+
+func TestASeedHasTheCompetitionOfItsFurtherRuns(t *testing.T) {
+	first := []outcome.Check{{Name: "belief", Threats: map[string]int{declared.Contended: 0}}}
+	deploy := []outcome.Check{{Name: "belief", Threats: map[string]int{declared.Contended: 2}}}
+	require.Equal(t, deploy, withPremises(first, deploy))
+	require.Zero(t, first[0].Threats[declared.Contended], "the runner may give that run to another seed")
+}
