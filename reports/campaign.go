@@ -34,6 +34,8 @@ type Campaign struct {
 	Slowest    []SlowRun                        `json:"slowest,omitempty"`
 	Recovery   []Recovery                       `json:"recovery,omitempty"`
 	Costs      []Cost                           `json:"costs,omitempty"`
+	Summary    string                           `json:"summary,omitempty"` // this and Account are the text that earlier releases stored
+	Account    string                           `json:"account,omitempty"`
 	Pass       *Pass                            `json:"pass,omitempty"`
 }
 

@@ -27,6 +27,7 @@ type Record struct {
 	Zoobreak   string   `json:"zoobreak,omitempty"` // its version, and revision if known
 	Notes      []string `json:"notes,omitempty"`    // caveats that a reader must know
 	Command    string   `json:"command,omitempty"`  // what replays it, if zoobreak replay does not
+	Card       Table    `json:"card,omitzero"`      // the results matrix that earlier releases stored; no report shows it
 	Needs      []Need   `json:"needs,omitempty"`    // of a finding in a deploy
 
 	// Commands identify the programs that ran as real processes. They are never executed.

@@ -31,7 +31,7 @@ func (n *narrator) turningPoints(told []event) (events []event) {
 		}
 	}
 	for _, h := range tail(holds, maxProtagonists) {
-		events = slices.Concat(events, n.takeover(h), n.endOfOverlap(h))
+		events = slices.Concat(events, n.removalByRival(h), n.takeover(h), n.endOfOverlap(h))
 	}
 	return withRank(course, events)
 }
@@ -99,6 +99,23 @@ func (n *narrator) lookAfterLoss(h *held.Hold) []event {
 	}
 	e := n.logLine(held.Last(looks, func(op *history.Op) bool { return op.ReturnAt.Sub(looks[0].ReturnAt) <= held.Prompt }))
 	e.blameless = true
+	return []event{e}
+}
+
+// removalByRival returns the request by which another process deleted the node of a holder.
+func (n *narrator) removalByRival(h *held.Hold) []event {
+	lost := n.index.Basis(h)
+	if lost == nil || lost.Removal != held.ByRequest || lost.Deleted > min(h.Until, n.to) {
+		return nil
+	}
+	removal := held.Last(n.requestsBetween(h.From, n.to), func(op *history.Op) bool {
+		return held.IsDelete(op) && op.Status == history.OK && op.Path == lost.Path && op.Client != h.Client && op.Call < lost.Deleted
+	})
+	if removal == nil {
+		return nil
+	}
+	e := n.logLine(removal)
+	e.Remark = "the node is " + n.log.HostName(h.Client) + "'s"
 	return []event{e}
 }
 

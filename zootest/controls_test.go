@@ -82,6 +82,6 @@ func TestAPassIsShort(t *testing.T) {
 	passed, output := victim(t, t.TempDir(), "^Fine$")
 	require.True(t, passed, output)
 	require.Regexp(t, `(?s)Saw \d+ acquisitions.*Checked: lost updates.*Not tested: restarts`, output)
-	require.LessOrEqual(t, strings.Count(output, "\n")-strings.Count(output, "zoobreak: "), 12, output) // without progress
+	require.LessOrEqual(t, strings.Count(output, "\n")-strings.Count(output, "zoobreak: "), 13, output) // without progress
 	require.NotRegexp(t, `violat|warning|never`, output)
 }

@@ -54,11 +54,12 @@ func TestAPlanOfATestThatIsGone(t *testing.T) {
 	require.Contains(t, output, "nothing is tested unless that test runs")
 }
 
-func TestAPlanThatPassesHasACard(t *testing.T) {
+func TestAPlanThatPassesSaysWhatItSaw(t *testing.T) {
 	passed, output := victim(t, keeping(t, "Fine-1.json", calm("Fine")), "^Fine$",
 		"-zoobreak.plan="+filepath.Join(kept, "Fine-1.json"), "-zoobreak.verbose")
 	require.True(t, passed, output)
-	require.Regexp(t, `(?s)Results, as numbers of runs:.*0 violations in 1 (run|seed):`, output)
+	require.Contains(t, output, "Saw ")
+	require.NotContains(t, output, "hardest fault")
 }
 
 // The warning is seen without -v.

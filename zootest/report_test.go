@@ -45,7 +45,7 @@ func TestAVerbosePassLeavesThePageOfItsHunt(t *testing.T) {
 	require.Contains(t, output, "Report: "+file)
 	page, err := os.ReadFile(file)
 	require.NoError(t, err)
-	require.Regexp(t, `(?s)id="summary">[^<]*passed[^<]*Checked: `, string(page))
+	require.Regexp(t, `(?s)<h2>[^<]*passed.*<h3>Checked</h3>`, string(page))
 }
 
 func TestTheReportOfAFailingSeedHasPorcupinesDrawing(t *testing.T) {

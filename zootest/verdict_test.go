@@ -47,7 +47,7 @@ func TestAnAcceptedFindingDoesNotMakeAVacuousHuntPass(t *testing.T) {
 	slowtest.ParallelWithShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Unconnected$")
 	require.False(t, passed, output)
-	require.Contains(t, output, "3 runs prove nothing: 3 vacuous")
+	require.Contains(t, output, "3 runs prove nothing: 3 tested nothing")
 }
 
 func TestAPlanWhoseFailureIsGoneIsFixedEvenIfItsRunIsVacuous(t *testing.T) {

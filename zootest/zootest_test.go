@@ -140,12 +140,11 @@ func files(t *testing.T, pattern string) []string {
 // first, until the program is fixed, and after that, too.
 func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 	slowtest.ShortSeeds(t)
-	const breaks = `ME-effect\)\s.*FOUND [0-9a-f]{4}` // in the results matrix
 	dir := t.TempDir()
 	passed, output := victim(t, dir, "^Broken$")
 	require.False(t, passed, output)
 	require.Contains(t, output, "ME-effect [")
-	require.Regexp(t, breaks, output)
+	require.NotContains(t, output, "hardest fault")
 	plans := files(t, filepath.Join(dir, "testdata/zoobreak/*"))
 	require.Len(t, plans, 1)
 	name := filepath.Base(plans[0])
@@ -167,7 +166,7 @@ func TestAFailureIsKeptAndRunFirst(t *testing.T) {
 		require.Contains(t, output, "Report:        "+filepath.Join(dir, report))
 		require.FileExists(t, filepath.Join(dir, report))
 		require.Contains(t, output, "ME-effect [", "the kept plan fails before anything is hunted")
-		require.Regexp(t, breaks, output)
+		require.NotContains(t, output, "hardest fault")
 		require.NotContains(t, output, "is not a range")
 	}
 
@@ -187,9 +186,8 @@ func TestACleanHuntSaysHowFarItReaches(t *testing.T) {
 	require.Regexp(t, `\b3 seeds passed`, output)
 	require.Regexp(t, `(?s)passed, in \d+ runs.*So few seeds`, output)
 	require.Contains(t, output, "add the option zootest.Thorough()")
-	require.Contains(t, output, "Preconditions of the rules, and how often each was reached:")
-	require.Contains(t, output, "Faults, and how often each had an effect:")
-	require.Regexp(t, `failure looked for +races`, output, "the results matrix")
+	require.Contains(t, output, "Faults that fired: ")
+	require.NotRegexp(t, `hardest|epoch|vacuous`, output, "nothing is about the servers")
 }
 
 // A hunt that proves nothing fails, and asks what is likely to be missing.
@@ -197,7 +195,7 @@ func TestAHuntThatProvesNothingFails(t *testing.T) {
 	slowtest.ShortSeeds(t)
 	passed, output := victim(t, t.TempDir(), "^Lazy$")
 	require.False(t, passed)
-	require.Contains(t, output, "zootest: no verdict: 3 runs prove nothing: 3 vacuous, 0 undecided")
+	require.Contains(t, output, "zootest: no verdict: 3 runs prove nothing: 3 tested nothing, 0 undecided")
 	require.Contains(t, output, "Connect to the addresses of p.Servers()")
 	require.NotContains(t, output, advice.Unfired)
 }

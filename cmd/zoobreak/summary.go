@@ -191,7 +191,7 @@ func printAccepted(w io.Writer, s hunt.Summary) {
 	for _, rule := range sorting.Keys(s.Accepted) {
 		if n := s.Accepted[rule]; n > 0 {
 			printable.Fprintf(w, "accepted %s\tviolated in %s\n", rule, count(n, "run"))
-		} else {
+		} else if s.Findings == 0 { // a finding ends runs and seeds before they could need it
 			printable.Fprintf(w, "accepted %s\tnever violated here; remove it, or it will hide a future failure\n", rule)
 		}
 	}
