@@ -109,7 +109,7 @@ func (m moment) standsBy(process int, since, failed *history.Fact) bool {
 		return false
 	}
 	endedTerm := func(h *held.Hold) bool {
-		return h.Client == process && h.Election && h.Until > since.Seq && h.Until != held.Endless
+		return h.Client == process && h.Election && h.EndAt >= since.Guest.Since && h.Until != held.Endless // also during that call
 	}
 	waits := func(w *held.Wait) bool { return w.Client == process }
 	if slices.ContainsFunc(m.Holds(), endedTerm) || slices.ContainsFunc(m.Waits(), waits) {

@@ -107,6 +107,7 @@ type Rules struct {
 
 	// ExitsExcusedByTime restarts a client that exits soon after a new session, whatever reason it gives. One that exits at a
 	// ping without an answer is not restarted.
+	// No client is restarted if ZooKeeper runs beside the user's servers.
 	ExitsExcusedByTime bool
 	// SilentReplicasPass leaves a server out of the comparison of replicas if it answers no read, although it is no standby.
 	SilentReplicasPass bool

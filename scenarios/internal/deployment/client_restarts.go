@@ -28,6 +28,11 @@ func (d *Deployment) superviseClient(c *trap.Config, client int) {
 	}
 }
 
+// restartsBesideServers reports whether clients get that supervisor although ZooKeeper runs beside the user's servers.
+func (d *Deployment) restartsBesideServers() bool {
+	return d.scenario.System != nil && d.scenario.System.Ensemble() > 0 && !d.plan.Rules.ExitsExcusedByTime
+}
+
 // clientRestarts starts one client again. It never gives up, and backs off as for a server that misses a dependency.
 type clientRestarts struct {
 	d      *Deployment
@@ -47,7 +52,7 @@ const (
 
 func (r *clientRestarts) lossBehind(exit trap.ErrorExit) *recorded.Loss {
 	x := clientExit{ErrorExit: exit, index: held.Of(r.d.log.Sorted()), client: r.client, at: r.d.now(), isRestart: r.exitedAt != 0}
-	x.byTime = r.d.plan.Rules.ExitsExcusedByTime
+	x.byTime, x.hasOtherServers = r.d.plan.Rules.ExitsExcusedByTime, r.d.restartsBesideServers()
 	return x.loss()
 }
 

@@ -73,7 +73,7 @@ func (d *Deployment) Add(spec guest.Spec, role resolved.Role) Guest {
 	if d.scenario.IsDriven(spec.Index) {
 		return d.addDriven(spec, c)
 	}
-	if spec.Index > 0 && c.Ensemble != "" {
+	if spec.Index > 0 && (c.Ensemble != "" || d.restartsBesideServers()) {
 		d.superviseClient(&c, spec.Index)
 	}
 	if d.scenario.GoClients && spec.Index > 0 {

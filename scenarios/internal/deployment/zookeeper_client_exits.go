@@ -22,6 +22,8 @@ type clientExit struct {
 	at        clock.Instant
 	isRestart bool // an earlier incarnation has ended by such a loss
 	byTime    bool // see engine.Rules.ExitsExcusedByTime
+
+	hasOtherServers bool // which may be all that it has tried to reach
 }
 
 // loss returns nil if no loss of ZooKeeper explains the exit.
@@ -51,11 +53,16 @@ func isCall(op *history.Op) bool { return held.IsAboutNode(op) || held.IsMulti(o
 
 // neverConnected reports whether a fault has kept the incarnation from getting a session. Without DNS it cannot even dial.
 func (e clientExit) neverConnected() bool {
-	dialed := slices.ContainsFunc(e.index.Process(e.client).Dials, func(f *history.Fact) bool { return f.Guest.ZooKeeper })
+	dialed := hasDialedZooKeeper(e.index.Process(e.client))
+	looksUp := !e.hasOtherServers || slices.ContainsFunc(e.index.Processes, hasDialedZooKeeper)
 	hinders := func(f held.Fault) bool {
-		return f.Felt >= max(e.StartedAt.Add(-held.RejoinTime), e.at.Add(-shutdownTime)) && (dialed || f.Is("dnsfail", "dnsslow"))
+		return f.Felt >= max(e.StartedAt.Add(-held.RejoinTime), e.at.Add(-shutdownTime)) && (dialed || looksUp && f.Is("dnsfail", "dnsslow"))
 	}
 	return !slices.ContainsFunc(e.requests(), isConnected) && slices.ContainsFunc(e.index.Faults(), hinders)
+}
+
+func hasDialedZooKeeper(p *held.Process) bool {
+	return p.Client > 0 && slices.ContainsFunc(p.Dials, func(f *history.Fact) bool { return f.Guest.ZooKeeper })
 }
 
 // metOwnNode reports whether the incarnation has just found an ephemeral node of an earlier one, whose session was still open.
@@ -79,6 +86,9 @@ func (e clientExit) lastTrouble() (at clock.Instant, found bool) {
 			at, found = broke, true
 		}
 	}
+	if reset := e.lastReset(); reset != nil { // its traffic shows no break if a partition begins with it
+		at, found = max(at, reset.At), true
+	}
 	unanswered := func(op *history.Op) bool {
 		return isCall(op) && !held.IsAnswered(op) && e.at.Sub(op.CallAt) > held.Prompt
 	}
@@ -89,6 +99,17 @@ func (e clientExit) lastTrouble() (at clock.Instant, found bool) {
 		return e.at, true // a listener can exit before its library has closed the connection
 	}
 	return at, found
+}
+
+// lastReset returns the last fault that has reset a connection of the incarnation to ZooKeeper, or nil.
+func (e clientExit) lastReset() (reset *history.Fact) {
+	hello := held.First(e.requests(), isConnected)
+	for _, f := range e.index.Faults() {
+		if !e.byTime && !e.hasOtherServers && hello != nil && f.Is("reset") && f.Hits(e.client) && f.On.Seq > hello.Return {
+			reset = f.On
+		}
+	}
+	return reset
 }
 
 // missesPing reports whether a connection has been silent for longer than the third of a timeout after which clients ping.
@@ -129,7 +150,7 @@ func (e clientExit) hasCarriedOn(trouble clock.Instant, lostSession bool) bool {
 }
 
 // lossWords are those in which programs say that they have lost a connection, a session, a lock or a role, or a node that stood for one.
-var lossWords = regexp.MustCompile(`(?i)connect|session|expir|zookeeper|\bzk|kazoo|curator|keeper|quorum|time(d )?out|deadline|unavailable|` +
+var lossWords = regexp.MustCompile(`(?i)connect|session|suspend|expir|zookeeper|\bzk|kazoo|curator|keeper|quorum|time(d )?out|deadline|unavailable|` +
 	`(\b|_)lock|lease|fenc|leader|master|primary|elect|deposed|\brole|owner|member|regist|ephemeral|\bz?nodes?\b|no_?node|node_?exists|restart|supervis`)
 
 // hasOwnReason reports whether the client has read since a handshake, and its last words name another cause than a loss.
