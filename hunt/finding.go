@@ -7,6 +7,7 @@ import (
 	"github.com/zoobreak/zoobreak/checkers/programs"
 	"github.com/zoobreak/zoobreak/checkers/runchecks"
 	"github.com/zoobreak/zoobreak/checkers/transactions"
+	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/outcome"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/hunt/internal/effort"
@@ -103,8 +104,15 @@ func ranked(all []outcome.Finding, processes bool) []outcome.Finding {
 		}
 		return slices.Max(f.Evidence)
 	}
+	stall := slices.IndexFunc(all, func(f outcome.Finding) bool { return f.Rule == programs.LockGranted })
+	rankInRun := func(f outcome.Finding) int {
+		if stall >= 0 && f.Rule == string(history.Hung) { // a process that waits for that lock cannot end
+			return max(rank(f, processes), rank(all[stall], processes))
+		}
+		return rank(f, processes)
+	}
 	return slices.SortedStableFunc(slices.Values(all), func(a, b outcome.Finding) int {
-		return cmp.Or(rank(a, processes)-rank(b, processes), cmp.Compare(brokeAt(a), brokeAt(b)))
+		return cmp.Or(rankInRun(a)-rankInRun(b), cmp.Compare(brokeAt(a), brokeAt(b)))
 	})
 }
 
