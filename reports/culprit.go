@@ -7,6 +7,7 @@ import (
 
 	"github.com/zoobreak/zoobreak/checkers/defects"
 	"github.com/zoobreak/zoobreak/history"
+	"github.com/zoobreak/zoobreak/history/held"
 	"github.com/zoobreak/zoobreak/history/recorded"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
 	"github.com/zoobreak/zoobreak/reports/internal/cause"
@@ -68,23 +69,49 @@ func (f Finding) stackAround(choose func(timeline, *recorded.Annotations) []reco
 }
 
 // pointer returns the line to look at first, and its callers. Its step belongs to the story of what went wrong: the history blames it,
-// or it is evidence, or it names the subject.
-func (t timeline) pointer(a *recorded.Annotations) (calls []recorded.Line) {
-	if blamed := culpritCalls(a, t.cause.Culprit()); t.blames && len(blamed) > 0 {
+// or it breaks the rule, or it names the subject.
+func (t timeline) pointer(a *recorded.Annotations) []recorded.Line {
+	culprit := t.cause.Culprit()
+	if blamed := culpritCalls(a, culprit); t.blames && culprit.Sign.IsEvidence() && len(blamed) > 0 {
 		return blamed
 	}
-	isEvidence := false
-	for _, e := range t.events {
-		own := a.Stack(e.Stack)
-		switch {
-		case len(own) == 0 || e.blameless:
-		case e.Contradiction || e.Remark == causeMark:
-			calls, isEvidence = own, true
-		case !isEvidence && e.rank <= course && cause.HasWord(e.Text, t.subject):
-			calls = own
+	steps := []*event{t.last(func(e *event) bool { return e.Remark == causeMark }), t.breaker()}
+	if !t.blames { // a stall comes from a step that is missing, so one that names the subject is mostly innocent
+		steps = append(steps, t.last(t.namesSubject))
+	}
+	for _, e := range steps {
+		if e != nil && len(a.Stack(e.Stack)) > 0 {
+			return a.Stack(e.Stack)
 		}
 	}
-	return calls
+	return nil
+}
+
+// last returns the last event that satisfies is, or nil.
+func (t timeline) last(is func(*event) bool) *event {
+	for i := range slices.Backward(t.events) {
+		if is(&t.events[i]) {
+			return &t.events[i]
+		}
+	}
+	return nil
+}
+
+func (t timeline) namesSubject(e *event) bool {
+	return e.rank <= course && !e.blameless && !e.declares && cause.HasWord(e.Text, t.subject)
+}
+
+// breaker returns the step that breaks the rule, or nil. A declaration only reports what its program has concluded, so the request
+// on which that rests takes its place.
+func (t timeline) breaker() *event {
+	broken := t.last(func(e *event) bool { return e.Contradiction })
+	if broken == nil || !broken.declares {
+		return broken
+	}
+	return t.last(func(e *event) bool {
+		isRequest := e.op != nil && e.op.Kind != history.Note && !e.declares && e.Stack != 0
+		return isRequest && e.Actor == broken.Actor && e.At <= broken.At && broken.At.Sub(e.At) <= held.Prompt
+	})
 }
 
 // firstCalls returns a line near the violation, and its callers. It is that of a stall's culprit, or else of the step that breaks

@@ -36,6 +36,7 @@ func markdownText(f Finding, s Screen) string {
 		codeBlock(s.Detail, 0),
 		markdownSteps(f, s.Steps),
 		paragraph(strings.Join(append(Aftermath(f.Finding, f.Outcome), f.Notes[:min(len(f.Notes), maxNotes)]...), " ")),
+		markdownAnalysis(f.Analysis),
 		markdownPlot(f),
 		paragraph(strings.TrimSpace("To reproduce it (" + f.Confirmed() + "). " + f.WhereToRun())),
 		fenced("sh", f.Command),
@@ -91,6 +92,14 @@ func codeBlock(block string, spaces int) string {
 		return ""
 	}
 	return indented(fenced("text", block), spaces)
+}
+
+// markdownAnalysis is folded.
+func markdownAnalysis(a *Analysis) string {
+	if a == nil {
+		return ""
+	}
+	return "<details><summary>What it depends on</summary>\n\n" + paragraph(strings.Join(a.Sentences(), " ")) + "\n</details>\n"
 }
 
 func markdownPlot(f Finding) string {

@@ -116,10 +116,14 @@ func (s *programScript) stall() []uint64 {
 }
 
 // brief returns the screen and the line of a property that fails.
-func (s *programScript) brief(t *testing.T, evidence []uint64, reads ...recorded.NodeRead) (string, int) {
+func (s *programScript) broken(evidence []uint64, reads ...recorded.NodeRead) Finding {
 	s.log.Annotations = &s.notes
 	found := outcome.Finding{Class: outcome.Bug, Evidence: evidence, Property: &recorded.Violation{Reads: reads}}
-	f := Finding{Outcome: &outcome.Outcome{Verdict: outcome.Fail, History: &s.log}, Record: Record{Finding: found}}
+	return Finding{Outcome: &outcome.Outcome{Verdict: outcome.Fail, History: &s.log}, Record: Record{Finding: found}}
+}
+
+func (s *programScript) brief(t *testing.T, evidence []uint64, reads ...recorded.NodeRead) (string, int) {
+	f := s.broken(evidence, reads...)
 	var text strings.Builder
 	require.NoError(t, Brief(&text, f))
 	_, line := f.Line()
@@ -166,9 +170,11 @@ func TestAWrongListShowsWhoCreatedItsChildren(t *testing.T) {
 
 func TestAStallIsAtTheCallerOfAWaitAndNotInAPollingLoop(t *testing.T) {
 	s := connectedProgram()
-	text, line := s.brief(t, s.stall())
+	evidence := s.stall()
+	text, line := s.brief(t, evidence)
 	require.NotContains(t, text, "time.Sleep")
-	require.Equal(t, 82, line, text)
+	require.Equal(t, 82, s.broken(evidence).NearestCall()[0].Number, text)
+	require.Zero(t, line, "correct code waits too")
 }
 
 func TestAStallShowsTheWriteThatTookEffectWithoutAReply(t *testing.T) {

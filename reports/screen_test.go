@@ -59,6 +59,11 @@ func TestOnlyAStepOfTheSubjectOrOfTheEvidenceIsPointedAt(t *testing.T) {
 	assert.Equal(t, a.Stacks[0], timeline{events: []event{charge, next}, subject: "order-4"}.pointer(a))
 	next.Contradiction = true
 	assert.Equal(t, a.Stacks[1], timeline{events: []event{next, charge}, subject: "order-4"}.pointer(a))
+
+	next.declares = true
+	assert.Empty(t, timeline{events: []event{next}}.pointer(a), "a declaration only reports")
+	charge.op = &history.Op{Kind: history.Wire}
+	assert.Equal(t, a.Stacks[0], timeline{events: []event{charge, next}}.pointer(a), "it rests on that request")
 }
 
 func TestEachFormBeginsWithWhatBrokeAndWhatItNeeds(t *testing.T) {

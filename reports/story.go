@@ -137,13 +137,14 @@ func (n *narrator) finished(events []event) []event {
 		if e.op != nil {
 			e.Stack = n.log.Annotations.SiteOf(e.op.Call)
 			e.Text += n.words.staleBeliefText(e.op)
+			e.declares = e.op.Kind == history.Acquire && n.index.ZooKeeper
 		}
 		e.Pos, e.Between, e.Site = e.pos, e.between, siteText(n.log.Annotations, e.Stack)
 		if e.op != nil {
 			e.Site += libraryText(n.log.Annotations, e.op)
 		}
 		if f := n.factOf(*e); f != nil {
-			e.diskLoss = f.Disk != nil
+			e.diskLoss, e.declares = f.Disk != nil, f.Kind.Declares() || f.Guest != nil && f.Guest.Statement != nil
 			e.overdue, e.expiry = isDeadline(f), f.Kind == history.SessionExpired || f.Kind == history.SessionClosing
 		}
 		e.Step = n.words.named(e.Step)
@@ -209,6 +210,7 @@ type event struct {
 	overdue   bool          // it only says that the failure has lasted
 	expiry    bool          // the servers end a session
 	diskLoss  bool
+	declares  bool // a program says what it believes
 	blameless bool // it only completes the story, and its line is not the one to look at
 
 	// What it tells, if that is no fact.

@@ -150,6 +150,8 @@ func TestARequestThatWasRepeatedWithSuccessIsNotToBlame(t *testing.T) {
 	s.log.Return(lost, s.now, history.Unknown, nil)
 	s.zxid++
 	s.do(s.stack("produce", 21), "create", "/jobs/job-7")
-	text, line := s.brief(t, []uint64{s.due(clientA, "job-7"), s.givesUp()})
-	assert.Equal(t, 12, line, text)
+	evidence := []uint64{s.due(clientA, "job-7"), s.givesUp()}
+	text, line := s.brief(t, evidence)
+	assert.Zero(t, line, text)
+	assert.Equal(t, 12, s.broken(evidence).NearestCall()[0].Number, text)
 }

@@ -33,9 +33,6 @@ func (f Finding) Transactions(spaces int) string {
 	return indented(b.String(), spaces)
 }
 
-// transactionsSection is the picture for Markdown.
-func transactionsSection(f Finding) string { return codeBlock(f.Transactions(0), 0) }
-
 // transactionText describes an operation that the finding cites as a transaction. It returns "" for any other.
 func transactionText(cited []outcome.Transaction, op *history.Op) string {
 	i := slices.IndexFunc(cited, func(t outcome.Transaction) bool { return t.Call == op.Call })

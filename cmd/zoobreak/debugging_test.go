@@ -80,7 +80,7 @@ func TestAFindingHasTheWholeOutputAndTheLogs(t *testing.T) {
 	assert.Regexp(t, `(?m)^  3\.5\d+s  zoobreak: fail broken$`, output)
 	assert.Equal(t, "first\nsecond\n", contentOf(t, finding, "output/client-A/var/log/app/my (1).txt"))
 	assert.NoDirExists(t, filepath.Join(finding, "output/client-A/simdisk"), "it has no log of text")
-	assert.Contains(t, contentOf(t, finding, "report.md"), "](output/client-A/var/log/app/my%20%281%29.txt)")
+	assert.Contains(t, contentOf(t, finding, "report.html"), `href="output/client-A/var/log/app/my%20%281%29.txt"`)
 	assert.Contains(t, contentOf(t, finding, "report.html"), `<a href="output/client-A.log">`)
 	assert.DirExists(t, filepath.Join(dir, printed(t, `Whole output:  (.*)`, r.out)))
 
@@ -176,7 +176,9 @@ func TestEveryCommandOfAProgramsReportWorks(t *testing.T) {
 		formats := commandsOf(t, onlyFinding(t, dir), hunt.out, contentOf(t, dir, "j.xml"))
 		require.Len(t, formats["page"], 4, kind)
 		for format, commands := range formats {
-			assert.Equal(t, formats["page"][:3], commands[:min(len(commands), 3)], format)
+			shared := min(len(commands), 3) // report.md has only the first
+			require.Positive(t, shared, format)
+			assert.Equal(t, formats["page"][:shared], commands[:shared], format)
 			assert.NotContains(t, strings.Join(commands, "\n"), "export", format)
 		}
 		for i, says := range []string{"\nreproduced:", "stopped before 1.5", "1 plan: 1 fail", "report:  "} {

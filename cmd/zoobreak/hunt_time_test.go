@@ -1,6 +1,7 @@
 package main_test
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -57,8 +58,9 @@ func TestAFaultAtTheFirstRequestNeedsNoSecondStartUp(t *testing.T) {
 	slowtest.ShortSeeds(t)
 	const client = "import os, time, kazoo.client; kazoo.client.KazooClient(os.environ['ZOOKEEPER']).start_async(); time.sleep(999)"
 	if l := enterLibrary(t, []string{"/usr/lib/python3/dist-packages/kazoo"}, "python3", "-c", client); l != nil {
-		out := l.zoobreak("hunt", "-v", "--workers=1", "--clients=1", "--seeds=1..3").out
-		assert.Contains(t, out, "reset-sweep")
+		results := t.TempDir()
+		out := l.zoobreak("hunt", "-v", "--workers=1", "--clients=1", "--seeds=1..3", "--result="+filepath.Join(results, "r.json")).out
+		assert.Contains(t, contentOf(t, results, "r.json"), "reset-sweep")
 		assert.Contains(t, out, "1 run started afresh: the worker had no snapshot")
 		assert.NotContains(t, out, "differed")
 	}

@@ -91,7 +91,7 @@ func (u *newUser) huntsAnywhere(t *testing.T) {
 	finding := filepath.Dir(printed(t, `(?m)^first finding:  (.*)`, r.out))
 	require.Contains(t, u.paste(t, dir, "PATH=$GOBIN zoobreak replay "+finding).err, "building the deterministic runtime needs Go, and the go command is not on PATH")
 
-	exported := u.must(t, dir, printed(t, "```sh\n(zoobreak export .*)", contents(t, dir, finding, "report.md")))
+	exported := u.must(t, dir, printed(t, "(zoobreak export [^<]*)", withoutSpans(contents(t, dir, finding, "report.html"))))
 	requireReproduces(t, dir, printed(t, `to see it fail: (.*)`, exported), "-exported.json", u.env...)
 }
 

@@ -67,7 +67,7 @@ func TestThePageOfAHuntIsDrawnFromData(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ args, has, lacks string }{
 		{"register --seeds 8", "<h2>8 seeds", "Findings"},
-		{"recipe-lock --seeds 12", "<h3>Not tested</h3>", "0 seeds"},
+		{"recipe-lock --seeds 12", "<h3>Checked</h3>", "0 seeds"},
 		{"register --bug forgets", "1 finding in", "Signature:"},
 		{"register --seeds 8 -v", "<li>linearizable</li>", "All figures"},
 	} {

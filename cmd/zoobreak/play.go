@@ -66,6 +66,9 @@ func playScenario(c *cobra.Command, name string, seed uint64, out string, browse
 
 // serve shows the game beside the findings, so that the report is at hand of what was broken.
 func (p *player) serve(c *cobra.Command, game *play.Game) error {
+	if err := hunt.MakeOut(p.out); err != nil {
+		return usage("%v", err)
+	}
 	s, err := openUI(p.out)
 	if err != nil {
 		return err

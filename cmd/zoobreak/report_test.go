@@ -38,7 +38,7 @@ func TestReport(t *testing.T) {
 	for _, name := range []string{"report.txt", "report.md", "report.html", "timeline.svg", "timeline.png"} {
 		require.NotEmpty(t, contents(t, dir, name))
 	}
-	require.Contains(t, contents(t, dir, "report.md"), "- Fix: recipes.Lock: send its Token")
+	require.Contains(t, contents(t, dir, "report.html"), "recipes.Lock: send its Token")
 	first := contents(t, dir, "report.html")
 	require.NoError(t, os.Remove(filepath.Join(dir, "report.html")))
 	require.Equal(t, []string{"dir", "page", "title", "type"}, zoobreak(t, "report", dir, "--json").lines(t)[0].fields())
@@ -50,7 +50,7 @@ func TestReportForToolsOfOthers(t *testing.T) {
 	slowtest.Mark(t)
 	dir := kept(t)
 	require.Zero(t, zoobreak(t, "report", "--perfetto", "--shiviz", "--graphviz", "--mermaid", "--edn", dir).code)
-	require.Contains(t, contents(t, dir, "report.md"), "```mermaid\n"+contents(t, dir, "story.mmd")+"```")
+	require.Contains(t, contents(t, dir, "story.mmd"), "sequenceDiagram")
 	require.Contains(t, contents(t, dir, "history.edn"), ":nemesis")
 	require.Contains(t, contents(t, dir, "perfetto.json"), `"traceEvents":[{`)
 	require.Contains(t, contents(t, dir, "shiviz.log"), "\nserver-1 {\"server-1\":1}\n")
@@ -117,8 +117,8 @@ func TestAnalyse(t *testing.T) {
 	require.Nil(t, a["turn"], "it is likely from the beginning")
 	page := contents(t, dir, "report.html")
 	require.Contains(t, page, "The fixed version, naive-b13-fixed, passes the same plan. With other latencies it shows the finding in 0 of 40 runs")
-	require.Contains(t, page, "When client B begins to write the counter of /lock = 1, at 6.327000s, no message can have informed it of this: client A writes /lock = 1")
-	require.Contains(t, contents(t, dir, "report.md"), "## What it depends on")
+	require.Contains(t, page, "When client B begins to write the counter of /lock = 1, at 6.327000s, no message can have informed it of this: client A writes the counter of /lock = 1")
+	require.Contains(t, contents(t, dir, "report.md"), "<summary>What it depends on</summary>")
 }
 
 // A race is lost at some event: before it the finding is rare, and behind it certain.

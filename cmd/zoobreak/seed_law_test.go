@@ -98,14 +98,14 @@ func TestThoroughAddsRunsAndHostNames(t *testing.T) {
 	if !withKazoo(t) {
 		return
 	}
-	_, zoobreak := programsIn(t, map[string]string{"resolver.py": resolver, "r.yaml": "roles: [{name: r, command: /usr/bin/python3 resolver.py}]\n"})
+	dir, zoobreak := programsIn(t, map[string]string{"resolver.py": resolver, "r.yaml": "roles: [{name: r, command: /usr/bin/python3 resolver.py}]\n"})
 	usual := zoobreak("hunt", "r.yaml", "--seeds", "1..10", "--shrink", "0")
 	require.Equal(t, 0, usual.code, usual.out+usual.err)
 	assert.Contains(t, usual.out, "--with kills,pauses")
 
-	thorough := zoobreak("hunt", "r.yaml", "--seeds", "1..10", "--shrink", "0", "--keep-going", "--with", "thorough", "-v")
+	thorough := zoobreak("hunt", "r.yaml", "--seeds", "1..10", "--shrink", "0", "--keep-going", "--with", "thorough", "-v", "--result", "r.json")
 	assert.Contains(t, thorough.out, "gaierror")
 	for _, pattern := range []string{"aged/", "lookups-after-expiry", "absent-minority", "half-open"} {
-		assert.Contains(t, thorough.out, pattern)
+		assert.Contains(t, contentOf(t, dir, "r.json"), pattern)
 	}
 }

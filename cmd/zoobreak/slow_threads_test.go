@@ -35,7 +35,7 @@ func (l *libraryTest) findsRace(delays int) string {
 	fixed := libraryTest{l.T, l.dir, append(l.program, "careful")}
 	fixed.huntRace(0, "--seeds=1..5", "--with=threads")
 	report := l.huntRace(1, "--seeds=1..20", "--with=threads")
-	require.Regexp(l, fmt.Sprintf(`(?s)(\(slowthread\).*){%d}, %[1]d faults?: `, delays), report)
+	require.Regexp(l, fmt.Sprintf(`(?s)Its plan has %d faults?: slowthread.*(\(slowthread\).*){%[1]d}`, delays), report)
 	require.Contains(l, report, "deterministic, replayed 1 of 1")
 	return report
 }
@@ -105,7 +105,7 @@ func TestSlowThreadsInAServer(t *testing.T) {
 		hunt.Dir = l.dir
 		r := run(t, hunt)
 		require.Equal(t, 1, r.code, r.out+r.err)
-		require.Regexp(t, `(?s)\(slowthread\).*, 1 fault: `, r.out)
+		require.Regexp(t, `(?s)Its plan has 1 fault: slowthread.*\(slowthread\)`, r.out)
 	}
 }
 

@@ -52,5 +52,5 @@ while True:
 	r := zoobreak("hunt", "-v", "--seeds=1..10", "--with=thorough,pauses", "--without=expire,reset,stop", "--clients=2", "--workers=1", "--shrink=0",
 		"--", "/usr/bin/python3", "a.py")
 	require.Equal(t, 1, r.code, r.out+r.err)
-	require.Regexp(t, `(?s)ME-belief \[limitation\].*Fault patterns: [a-z, -]*pauses`, r.out)
+	require.Regexp(t, `(?s)ME-belief \[limitation\].*is paused \(pause\)`, r.out)
 }

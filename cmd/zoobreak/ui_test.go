@@ -21,6 +21,8 @@ func TestUIShowsAHunt(t *testing.T) {
 	t.Parallel()
 	long(t)
 	dir := t.TempDir()
+	require.Contains(t, zoobreakIn(t, dir, "ui").err, "there is no directory zoobreak-out")
+	require.NoError(t, os.Mkdir(filepath.Join(dir, "zoobreak-out"), 0o777))
 	c := exec.Command(binary, "ui")
 	c.Dir = dir
 	s := begin(t, c)
