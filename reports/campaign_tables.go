@@ -119,18 +119,6 @@ func (c *Campaign) FindabilityTable() Table {
 // cleanRuns is the smallest n with (1-rate)^n <= 0.01.
 func cleanRuns(rate float64) int { return max(1, int(math.Ceil(math.Log(0.01)/math.Log1p(-rate)))) }
 
-// SlowTable lists the runs that took longest.
-func (c *Campaign) SlowTable() Table {
-	t := Table{Head: []string{"scenario", "seed", "time", "events", "verdict"}}
-	if c.Strategy != "" {
-		t.Head[1] = "run"
-	}
-	for _, r := range c.Slowest {
-		t.add(r.Scenario, r.Seed, took(r.WallNS), r.Events, r.Verdict)
-	}
-	return t
-}
-
 func took(ns int64) time.Duration {
 	if d := time.Duration(ns); d >= time.Second {
 		return d.Round(100 * time.Millisecond)

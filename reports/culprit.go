@@ -71,9 +71,8 @@ func (f Finding) stackAround(choose func(timeline, *recorded.Annotations) []reco
 // pointer returns the line to look at first, and its callers. Its step belongs to the story of what went wrong: the history blames it,
 // or it breaks the rule, or it names the subject.
 func (t timeline) pointer(a *recorded.Annotations) []recorded.Line {
-	culprit := t.cause.Culprit()
-	if blamed := culpritCalls(a, culprit); t.blames && culprit.Sign.IsEvidence() && len(blamed) > 0 {
-		return blamed
+	if leads := t.blamed(a); len(leads) > 0 {
+		return culpritCalls(a, leads[0])
 	}
 	steps := []*event{t.last(func(e *event) bool { return e.Remark == causeMark }), t.breaker()}
 	if !t.blames { // a stall comes from a step that is missing, so one that names the subject is mostly innocent
@@ -85,6 +84,13 @@ func (t timeline) pointer(a *recorded.Annotations) []recorded.Line {
 		}
 	}
 	return nil
+}
+
+// blamed returns the leads of a stall that have both evidence and a line.
+func (t timeline) blamed(a *recorded.Annotations) []cause.Lead {
+	return slices.DeleteFunc(slices.Clone(t.cause.Leads), func(l cause.Lead) bool {
+		return !t.blames || !l.Sign.IsEvidence() || len(culpritCalls(a, l)) == 0
+	})
 }
 
 // last returns the last event that satisfies is, or nil.
@@ -163,9 +169,12 @@ func (t timeline) leadText(f Finding, brief bool) string {
 	}
 	b.WriteString(t.unconnected)
 	var shown []recorded.Line
-	for _, l := range t.cause.Leads {
+	if !t.blames {
+		return b.String()
+	}
+	for _, l := range t.blamed(log.Annotations) {
 		calls := culpritCalls(log.Annotations, l)
-		if !t.blames || !l.Sign.IsEvidence() || len(calls) == 0 || slices.Contains(shown, calls[0]) {
+		if slices.Contains(shown, calls[0]) {
 			continue
 		}
 		if brief && len(shown) > 0 {

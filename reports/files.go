@@ -1,7 +1,7 @@
 package reports
 
 import (
-	"fmt"
+	"net/url"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/internal/lib/sorting"
@@ -14,7 +14,7 @@ const OutputDir = "output"
 // Links returns a name and a relative URL for each of the finding's Files.
 func (f Finding) Links() (all []Detail) {
 	for _, file := range f.Files {
-		all = append(all, Detail{f.fileLabel(strings.TrimPrefix(file, OutputDir+"/")), escapePath(file)})
+		all = append(all, Detail{f.fileLabel(strings.TrimPrefix(file, OutputDir+"/")), (&url.URL{Path: file}).EscapedPath()})
 	}
 	if len(all) > 0 && f.hasTraffic() {
 		all = append(all, Detail{pcapng.File, pcapng.File})
@@ -35,17 +35,4 @@ func (f Finding) fileLabel(file string) string {
 		}
 	}
 	return file
-}
-
-// escapePath leaves nothing that ends a link in Markdown or has a meaning in a URL.
-func escapePath(file string) string {
-	var b strings.Builder
-	for _, c := range []byte(file) {
-		if 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9' || strings.IndexByte("/._-", c) >= 0 {
-			b.WriteByte(c)
-		} else {
-			fmt.Fprintf(&b, "%%%02X", c)
-		}
-	}
-	return b.String()
 }

@@ -20,27 +20,18 @@ var reasons = map[cause.Sign]string{
 	cause.Unacknowledged: "Its REQUEST took effect, but the reply was lost.",
 	cause.NodeLost:       "Its ephemeral node NODE expired with its session, and it has created no other in its place.",
 	cause.Interrupted:    "Its session expired right after its REQUEST.",
-	cause.Silenced:       silencedReason,
+	cause.Silenced:       "That thread has sent no request since its failed REQUEST.",
 	cause.Withdrawn:      "After a fault it deleted its ephemeral node NODE, and it has created no other in its place.",
-	cause.Unwatched:      outdatedReason,
+	cause.Unwatched:      "After its REQUEST, CHANGE. It has not read that again.",
 	cause.Orphaned:       "Its REQUEST showed that CHANGE, as a session ended. The stuck item has not moved since.",
 	cause.Skipped:        "The item has not moved since CHANGE. Its REQUEST saw it there.",
 	cause.Omitted:        "The item has not moved since CHANGE. This call moved other items on from that state.",
 	cause.LastMove:       "The item has not moved since its REQUEST.",
-	cause.Outdated:       outdatedReason,
-	cause.Relieved:       silencedReason,
 	cause.Dropped:        "Its REQUEST got no reply and had no effect, and nobody has created that node since.",
 	cause.Retried:        "Its REQUEST fails, like the attempts before it.",
-	cause.Repeated:       "Its REQUEST got no reply, and was repeated with success.",
-	cause.Ended:          "That goroutine has ended, and still runs in another process.",
 	cause.Stopped:        "That thread has sent no request since its REQUEST, which was shortly before or during a fault.",
 	cause.Ignored:        "Its REQUEST showed that CHANGE. That thread has written nothing since.",
 }
-
-const (
-	silencedReason = "That thread has sent no request since its failed REQUEST."
-	outdatedReason = "After its REQUEST, CHANGE. It has not read that again."
-)
 
 // reasonText returns "" for a lead that the headline or the steps explain.
 func reasonText(log *history.Log, l cause.Lead) string {
@@ -48,7 +39,7 @@ func reasonText(log *history.Log, l cause.Lead) string {
 	case l.Error != nil:
 		exception := strings.TrimSuffix(l.Error.Exception+": "+l.Error.Message, ": ")
 		return fmt.Sprintf("At %s an exception ended its task: %s", l.Error.At, output.Abridge(exception))
-	case l.Sign == cause.Blocked || l.Sign == cause.Waits && !l.Wait.Ended:
+	case l.Sign == cause.Blocked:
 		return fmt.Sprintf("Its thread has waited in %s since %s.", name(l.Wait.In), l.Wait.From)
 	case l.Sign == cause.Astray:
 		return fmt.Sprintf("Its thread has waited in %s since %s. In other processes that thread waits elsewhere.", name(l.Wait.In), l.Wait.From)

@@ -7,7 +7,6 @@ import (
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/history/recorded"
-	"github.com/zoobreak/zoobreak/reports/internal/cause"
 )
 
 // How many ways through libraries a report lists.
@@ -40,15 +39,14 @@ func (t timeline) libraryCalls(f Finding, shown []Row, most int, told ...[]recor
 
 // briefLeadsWay returns the frames of a library that briefLead shows, or nil.
 func (t timeline) briefLeadsWay(f Finding) []recorded.Line {
-	if !t.blames || !f.hasSites() || f.defectLines() != "" {
+	if !f.hasSites() || f.defectLines() != "" {
 		return nil
 	}
 	a := f.Outcome.History.Annotations
-	first := slices.IndexFunc(t.cause.Leads, func(l cause.Lead) bool { return l.Sign.IsEvidence() && len(culpritCalls(a, l)) > 0 })
-	if first < 0 || t.cause.Leads[first].Request == nil {
-		return nil
+	if leads := t.blamed(a); len(leads) > 0 && leads[0].Request != nil {
+		return tellingCalls(a.LibraryOf(leads[0].Request.Call))
 	}
-	return tellingCalls(a.LibraryOf(t.cause.Leads[first].Request.Call))
+	return nil
 }
 
 // libraryCalls returns the frames that sent a request, or that called the listener which made a declaration.

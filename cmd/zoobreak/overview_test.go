@@ -59,7 +59,7 @@ func TestAHuntInABrowser(t *testing.T) {
 	require.NoError(t, os.Remove(filepath.Join(out, "index.html")))
 	require.Zero(t, zoobreak(t, "report", out).code)
 	require.True(t, first == contents(t, out, "index.html"), "the same data give the same page")
-	require.Len(t, matches(t, out, "*.png"), 6)
+	require.Len(t, matches(t, out, "*.png"), 2)
 	readPages(t, browser.For(t), out, dir)
 }
 

@@ -24,7 +24,7 @@ func TestAHuntReplacesOnlyItsOwnResults(t *testing.T) {
 
 	for name, command := range map[string][]string{
 		"index.html": hunt, "campaign.json": hunt, filepath.Base(findings[0]): hunt,
-		"failure-rate.svg": {"report", "."}, "servers-calm-seed-1": {"run", "servers-calm", "--seed", "1", "--out", "."},
+		"faults-by-state.svg": {"report", "."}, "servers-calm-seed-1": {"run", "servers-calm", "--seed", "1", "--out", "."},
 	} {
 		file, aside := filepath.Join(dir, name), filepath.Join(dir, "aside")
 		os.Rename(file, aside) // that of the run is not there

@@ -11,22 +11,20 @@ import (
 	"github.com/zoobreak/zoobreak/reports"
 )
 
-// Zeros on logarithmic axes and hostile names are drawn, and alike each time.
+// Zeros and hostile names are drawn, and alike each time.
 func TestPlotsOfACampaign(t *testing.T) {
 	if testing.Short() {
 		t.Skip("draws each plot six times")
 	}
 	const s = "</text><script>"
 	c := &reports.Campaign{
-		Runs: 1, Findings: []reports.Entry{{ID: s, Finding: outcome.Finding{Signature: s}, Shrinking: []reports.ShrinkStep{{}, {}}}},
-		Strategies: []reports.Strategy{{Name: s, Failing: reports.Share{Of: 2}, Waits: map[string]*reports.Waits{s: {Runs: outcome.Spread{1: 1}}}}},
-		Faults:     map[string]outcome.Totals{s: {}, "kill": {}}, Coverage: reports.Coverage{Phases: []string{s}, Strikes: map[string][]int{s: {417, 2}}},
-		Recovery: []reports.Recovery{{Cause: s, Leader: outcome.Spread{0: 1}}}, Costs: []reports.Cost{{}},
+		Faults: map[string]outcome.Totals{s: {}, "kill": {}}, Coverage: reports.Coverage{Phases: []string{s}, Strikes: map[string][]int{s: {417, 2}}},
+		Recovery: []reports.Recovery{{Cause: s, Leader: outcome.Spread{0: 1}}},
 	}
 	for _, f := range []Format{Inline, SVG, PNG} {
 		one, err := Campaign(c, f)
 		require.NoError(t, err)
-		require.Len(t, one, 6)
+		require.Len(t, one, 2)
 		other, _ := Campaign(c, f)
 		for name, picture := range one {
 			require.True(t, bytes.Equal(picture, other[name]), name)
@@ -35,19 +33,9 @@ func TestPlotsOfACampaign(t *testing.T) {
 		}
 		require.Equal(t, f != PNG, bytes.Contains(one["faults-by-state"], []byte(">417<")))
 	}
-	none, err := Campaign(&reports.Campaign{
-		Findings: []reports.Entry{{Shrinking: []reports.ShrinkStep{{}}}}, Recovery: []reports.Recovery{{Outages: 2}},
-		Strategies: []reports.Strategy{{Failing: reports.Share{Shown: 1, Of: 1}, Waits: c.Strategies[0].Waits}},
-	}, SVG)
+	none, err := Campaign(&reports.Campaign{Recovery: []reports.Recovery{{Outages: 2}}}, SVG)
 	require.NoError(t, err)
 	require.Empty(t, none)
-}
-
-// One early failure and a long silence do not say that it is always found early.
-func TestRunsBehindTheLastFailureCount(t *testing.T) {
-	w := &reports.Waits{Runs: outcome.Spread{2: 1}, Last: 2}
-	require.Equal(t, []Point{{X: 1}, {X: 2, Y: 50}, {X: 100, Y: 50}}, foundWithin(w, 100))
-	require.Equal(t, []Point{{X: 1}, {X: 2, Y: 100}, {X: 3, Y: 100}}, foundWithin(w, 3))
 }
 
 func TestTicksAreRoundAndOnTheAxis(t *testing.T) {

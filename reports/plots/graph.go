@@ -17,7 +17,6 @@ type Graph struct {
 	Series []Series
 	Shades [][2]float64 // what is special along the x axis, from and to
 	Counts [][]int      // of a heat map: by the names along y, and then along x
-
 }
 
 // Axis is one, with its unit in the label.
@@ -139,6 +138,12 @@ func (g Graph) add(p *plot.Plot, s Series, nth int) error {
 	}
 	p.Add(spans{g, s, nth}, points)
 	return nil
+}
+
+// inks tell curves apart, also in grey: each has a colour and a rhythm.
+var inks = []draw.LineStyle{
+	{Color: blue}, {Color: vermillion}, {Color: green, Dashes: []vg.Length{6, 2}}, {Color: purple, Dashes: []vg.Length{6, 2}},
+	{Color: orange, Dashes: []vg.Length{2, 2}}, {Color: sky, Dashes: []vg.Length{2, 2}}, {Color: black, Dashes: []vg.Length{8, 2, 2, 2}}, {Color: grey},
 }
 
 // glyph tells series apart, also in grey: each has a colour and a shape.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"image/color"
 	"math"
+	"slices"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
@@ -16,7 +17,7 @@ type heat [][]int
 // Plot implements plot.Plotter.
 func (h heat) Plot(area draw.Canvas, p *plot.Plot) {
 	x, y := p.Transforms(&area)
-	style, most := textStyle(9), h.most()
+	style, most := textStyle(9), slices.Max(append(slices.Concat(h...), 0))
 	style.XAlign, style.YAlign = -0.5, -0.5
 	for i, row := range h {
 		for j, n := range row {
@@ -25,15 +26,6 @@ func (h heat) Plot(area draw.Canvas, p *plot.Plot) {
 			area.FillText(style, vg.Point{X: x(across), Y: y(up)}, fmt.Sprint(n))
 		}
 	}
-}
-
-func (h heat) most() (most int) {
-	for _, row := range h {
-		for _, n := range row {
-			most = max(most, n)
-		}
-	}
-	return most
 }
 
 // tint goes from white to sky blue by the logarithm: once differs more from never than from twice.
