@@ -79,7 +79,7 @@ func (t timeline) pointer(a *recorded.Annotations) []recorded.Line {
 		steps = append(steps, t.last(t.namesSubject))
 	}
 	for _, e := range steps {
-		if e != nil && len(a.Stack(e.Stack)) > 0 {
+		if e != nil && len(a.Stack(e.Stack)) > 0 && (e.op == nil || e.op.Kind != history.Release) { // a release only ends an overlap
 			return a.Stack(e.Stack)
 		}
 	}

@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/zoobreak/zoobreak/history/outcome"
@@ -25,7 +26,7 @@ var needSentences = map[Need]string{
 	NeedsUpgrade:   "The failure needs the upgrade: the plan does not show it with either version alone.",
 	NeedsRollback:  "The failure needs the upgrade and a rollback. If this upgrade is one-way on purpose, set without=rollback.",
 	NeedsNoUpgrade: "The failure does not need the upgrade: it also shows if every instance runs the new version.",
-	NeedsOverlap: "The failure needs the overlap, or the new host: a deploy starts the new instance on another host, beside the old one. " +
+	NeedsOverlap: "This plan needs the overlap, or the new host: a deploy starts the new instance on another host, beside the old one. " +
 		"If yours stop the old one first and keep its address, set without=surge.",
 	NeedsNoOverlap: "The failure does not need the overlap: the plan also shows it if each instance ends before the next starts.",
 }
@@ -62,16 +63,18 @@ func (f Finding) faultsOfPlan() string {
 	}
 	var kinds []string
 	for _, c := range f.Outcome.Faults {
-		kinds = append(kinds, f.kindOf(c))
+		if c.Fired > 0 {
+			kinds = append(kinds, f.kindOf(c))
+		}
+	}
+	if idle := count - len(kinds); idle > 0 {
+		kinds = append(kinds, strconv.Itoa(idle)+" that never fired")
 	}
 	return text + ": " + strings.Join(kinds, ", ") + "."
 }
 
 // kindOf names a stop after its parts, as the timeline does.
 func (f Finding) kindOf(c outcome.FaultCount) string {
-	if c.Fired == 0 {
-		return "one that never fired"
-	}
 	var kinds []string
 	for _, s := range stopsOf(f.Outcome) {
 		for _, part := range s.parts {

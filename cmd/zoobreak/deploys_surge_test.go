@@ -15,7 +15,7 @@ import (
 	ti "github.com/zoobreak/zoobreak/internal/testkit/testimage"
 )
 
-const needsOverlap = "The failure needs the overlap"
+const needsOverlap = "This plan needs the overlap"
 
 // scheduler takes itself for the only instance, unless its argument makes it take a lock.
 const scheduler = `import os, sys, time, kazoo.client
