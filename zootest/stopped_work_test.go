@@ -78,6 +78,21 @@ func TestADeposedLeaderMayCeaseItsCalls(t *testing.T) {
 	}, expiryCut))
 }
 
+func TestALeaderWhoseTermEndsDuringItsFirstCallMayCeaseItsCalls(t *testing.T) {
+	require.Empty(t, signaturesOfTwo(t, inBackground(func(p *Process, conn *zk.Conn) {
+		if p.Index() == 1 {
+			time.Sleep(3500 * time.Millisecond)
+			p.Leading("/leader")
+			p.Attempt("lead", func() error { defer p.NotLeading("/leader"); return slowRead(conn) })
+			return
+		}
+		time.Sleep(8 * time.Second)
+		for p.Leading("/leader"); p.Running(); {
+			p.Attempt("lead", func() error { return slowRead(conn) })
+		}
+	}), briefCut))
+}
+
 // slowRead takes long enough for a fault to meet it.
 func slowRead(conn *zk.Conn) error {
 	time.Sleep(time.Second)
