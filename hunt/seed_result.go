@@ -187,26 +187,25 @@ func addTotals(out, further *outcome.Outcome) {
 			out.Checks = append(out.Checks, c)
 		}
 	}
-	out.Checks = withPremises(out.Checks, further.Checks)
+	addPremises(out, further.Checks)
 	out.Warn(further.Warnings...)
 }
 
-// withPremises adds to a seed's checks the competition and the reconnects that only a further run has had, such as a deploy.
-// Without them a pass would say that those never happened. It leaves the arguments as they are.
-func withPremises(checks, further []outcome.Check) []outcome.Check {
-	checks = slices.Clone(checks)
+// addPremises adds to a seed's checks the competition and the reconnects that only a further run has had, such as a deploy.
+// Without them a pass would say that those never happened. It copies what it changes, because the first run shares it.
+func addPremises(out *outcome.Outcome, further []outcome.Check) {
+	out.Checks = slices.Clone(out.Checks)
 	for _, c := range further {
-		i := slices.IndexFunc(checks, func(own outcome.Check) bool { return own.Name == c.Name })
+		i := slices.IndexFunc(out.Checks, func(own outcome.Check) bool { return own.Name == c.Name })
 		for _, premise := range []string{declared.Contended, declared.Reconnected} {
-			if i >= 0 && c.Threats[premise] > 0 && checks[i].Threats[premise] == 0 {
+			if i >= 0 && c.Threats[premise] > 0 && out.Checks[i].Threats[premise] == 0 {
 				threats := map[string]int{}
-				maps.Copy(threats, checks[i].Threats)
+				maps.Copy(threats, out.Checks[i].Threats)
 				threats[premise] = c.Threats[premise]
-				checks[i].Threats = threats
+				out.Checks[i].Threats = threats
 			}
 		}
 	}
-	return checks
 }
 
 // completesRecipe reports whether a further run has completed a recipe that the seed has only begun so far. It must have

@@ -40,6 +40,8 @@ func TestAFurtherRunWithFaultsCanCompleteARecipe(t *testing.T) {
 func TestASeedHasTheCompetitionOfItsFurtherRuns(t *testing.T) {
 	first := []outcome.Check{{Name: "belief", Threats: map[string]int{declared.Contended: 0}}}
 	deploy := []outcome.Check{{Name: "belief", Threats: map[string]int{declared.Contended: 2}}}
-	require.Equal(t, deploy, withPremises(first, deploy))
+	seed := &outcome.Outcome{Checks: first}
+	addPremises(seed, deploy)
+	require.Equal(t, deploy, seed.Checks)
 	require.Zero(t, first[0].Threats[declared.Contended], "the runner may give that run to another seed")
 }

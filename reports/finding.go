@@ -124,7 +124,10 @@ func (f Finding) Headline() string {
 }
 
 // HeadlineHasMessage reports whether the message needs no line of its own.
-func (f Finding) HeadlineHasMessage() bool { return strings.Contains(f.Headline(), f.Finding.Message) }
+func (f Finding) HeadlineHasMessage() bool {
+	quotesMessage := f.Title == "" && len(f.Finding.Stack) == 0 && f.anomaly() == "" && strings.Contains(f.Finding.Signature, "#")
+	return f.Finding.Message == "" || quotesMessage && len(f.Finding.Message) < longHeadline
+}
 
 // Shape is what happened, in short: the title of the rule, and the case that the signature names.
 func (f Finding) Shape() string {

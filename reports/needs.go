@@ -78,7 +78,7 @@ func (f Finding) kindOf(c outcome.FaultCount) string {
 	var kinds []string
 	for _, s := range stopsOf(f.Outcome) {
 		for _, part := range s.parts {
-			if s.on.Note == c.Clause && !slices.Contains(kinds, part.Fault.Kind) {
+			if s.on.Fault.Is(c.Kind) && s.on.Fault.Request == c.Request && !slices.Contains(kinds, part.Fault.Kind) {
 				kinds = append(kinds, part.Fault.Kind)
 			}
 		}

@@ -90,7 +90,7 @@ func TestAStopCountsAsOneFault(t *testing.T) {
 	s.log.Facts[3].At = 1
 	f := lostUpdate()
 	f.Finding.Evidence, f.Outcome.History = nil, &s.log
-	f.Outcome.Faults = []outcome.FaultCount{{Clause: "the clause", Kind: "stop", Fired: 1}}
+	f.Outcome.Faults = []outcome.FaultCount{{Kind: "stop", Fired: 1}}
 	assert.Equal(t, []string{"Its plan has 1 fault: pause+expire+kill."}, f.Screen().Needs)
 	assert.Equal(t, []string{
 		"fault begins: client A is paused (pause); the sessions of client A are expired on purpose (expire)",

@@ -174,8 +174,8 @@ func wireText(op *history.Op) string {
 	return ended(op, asks, asks)
 }
 
-// Unanswered ends the sentence of a question that nobody ever answers.
-const Unanswered = "; no answer ever arrives"
+// Unanswered ends the sentence of a pending request. The history of a panic may end just before the answer.
+const Unanswered = "; no answer is recorded"
 
 // ended adds to what a client did how it came out.
 func ended(op *history.Op, done, failed string) string {

@@ -17,14 +17,14 @@ type stop struct {
 	parts []*history.Fact
 }
 
-// stopsOf gives each fault that the plan does not list to the last stop before it.
+// stopsOf gives a fault to the last stop before it, if both begin together or the plan has no fault of its kind.
 func stopsOf(o *outcome.Outcome) (all []stop) {
 	if o.History == nil {
 		return nil
 	}
 	for i := range o.History.Facts {
 		f := &o.History.Facts[i]
-		isPlanned := func(c outcome.FaultCount) bool { return c.Clause == f.Note }
+		isPlanned := func(c outcome.FaultCount) bool { return f.Fault.Is(c.Kind) && f.At > all[len(all)-1].on.At }
 		switch {
 		case f.Kind != history.FaultOn:
 		case f.Fault.Is("stop"):

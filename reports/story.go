@@ -136,9 +136,7 @@ func (n *narrator) finished(events []event) []event {
 		e := &events[i]
 		if e.op != nil {
 			e.Stack = n.log.Annotations.SiteOf(e.op.Call)
-			if e.Text += n.words.staleBeliefText(e.op); len(n.stack) > 0 { // the history of a panic may end just before an answer
-				e.Text = strings.TrimSuffix(e.Text, Unanswered)
-			}
+			e.Text += n.words.staleBeliefText(e.op)
 			e.declares = e.op.Kind == history.Acquire && n.index.ZooKeeper
 		}
 		e.Pos, e.Between, e.Site = e.pos, e.between, siteText(n.log.Annotations, e.Stack)

@@ -134,15 +134,15 @@ func TestHowOperationsEnd(t *testing.T) {
 	}{
 		{op(history.Acquire, history.Fail, 0, "no node"), "fails to acquire x (no node)"},
 		{op(history.Acquire, history.Unknown, 0, "closed"), "requests x; outcome unknown (closed)"},
-		{op(history.Acquire, history.Pending, 0, ""), "requests x; no answer ever arrives"},
+		{op(history.Acquire, history.Pending, 0, ""), "requests x; no answer is recorded"},
 		{op(history.Release, history.Fail, 0, ""), "fails to release x"},
 		{op(history.EffectRead, history.Fail, 0, ""), "fails to read x"},
 		{op(history.EffectWrite, history.Fail, 0, ""), "tries to write x = 7: rejected"},
-		{op(history.EffectWrite, history.Pending, 0, ""), "tries to write x = 7; no answer ever arrives"},
-		{op(history.EffectWrite, history.Pending, 3, ""), "writes x = 7 (version 3); no answer ever arrives"},
+		{op(history.EffectWrite, history.Pending, 0, ""), "tries to write x = 7; no answer is recorded"},
+		{op(history.EffectWrite, history.Pending, 3, ""), "writes x = 7 (version 3); no answer is recorded"},
 		{op(history.Phantom, history.OK, 0, ""), "believes that it acquired x, but finds that the lock is not its own"},
 		{op(history.Note, history.OK, 0, ""), "logs: x"},
-		{op(history.Wire, history.Pending, 0, ""), "sends x; no answer ever arrives"},
+		{op(history.Wire, history.Pending, 0, ""), "sends x; no answer is recorded"},
 	} {
 		s := &script{}
 		pos := s.op(c.op)
