@@ -15,9 +15,6 @@ func (f Finding) Caveats() (all []string) {
 	if f.Outcome.Tier == "A" {
 		all = append(all, "The stock Go runtime cannot pause a client: a partition delays its traffic and counter accesses, but its timers keep running.")
 	}
-	if f.Reproduced < f.Of {
-		all = append(all, fmt.Sprintf("%d of %d replays did not show it.", f.Of-f.Reproduced, f.Of))
-	}
 	for _, c := range f.Checks() {
 		if c.Verdict == outcome.Unknown || c.Verdict == outcome.Vacuous && f.violatesNothing() {
 			all = append(all, fmt.Sprintf("The checker %s has no verdict: %s.", name(c.Name), c.Reason))

@@ -37,7 +37,7 @@ func (n *narrator) withoutBookkeeping(events []event) (kept []event) {
 
 // overdueStep says what is still so at a deadline, by the last declaration in the evidence.
 func (w wording) overdueStep(deadline *history.Fact, evidence []*history.Fact) Step {
-	s := Step{At: deadline.At, Actor: actor.Actor{Kind: actor.Faults}, Who: "the failure", Text: "lasts until the end of the run"}
+	s := Step{At: deadline.At, Actor: actor.Actor{Kind: actor.Faults}, Who: "the failure", Text: "still lasts, and the wait for its end is over"}
 	if deadline.Kind == history.RecoveryOverdue {
 		s.Who, s.Text = "the service", "has still not recovered"
 		return s

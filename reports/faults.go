@@ -3,6 +3,7 @@ package reports
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/zoobreak/zoobreak/history"
 	"github.com/zoobreak/zoobreak/reports/internal/actor"
@@ -91,6 +92,9 @@ func (w wording) faultText(f *history.Fault, hit *history.Hosts) string {
 	}
 	if f.Is("reset") && (f.For > 0 || f.Side != "") {
 		return "the connections of " + who + " are reset at the end that dialed; the other end learns it when it writes (reset)"
+	}
+	if f.Is("slowlink") && time.Duration(f.For) == time.Microsecond { // a part of a stop
+		return "what " + who + " sends or is sent at that instant is delayed by " + f.Extra.String() + " (slowlink)"
 	}
 	paths := "to and from " + who
 	switch {

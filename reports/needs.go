@@ -25,7 +25,7 @@ const (
 var needSentences = map[Need]string{
 	NeedsUpgrade:   "The failure needs the upgrade: the plan does not show it with either version alone.",
 	NeedsRollback:  "The failure needs the upgrade and a rollback. If this upgrade is one-way on purpose, set without=rollback.",
-	NeedsNoUpgrade: "The failure does not need the upgrade: it also shows if every instance runs the new version.",
+	NeedsNoUpgrade: "The failure does not need the upgrade: the plan shows it if every instance runs the new version.",
 	NeedsOverlap: "This plan needs the overlap, or the new host: a deploy starts the new instance on another host, beside the old one. " +
 		"If yours stop the old one first and keep its address, set without=surge.",
 	NeedsNoOverlap: "The failure does not need the overlap: the plan also shows it if each instance ends before the next starts.",

@@ -98,7 +98,11 @@ func (w wording) committedText(op *history.Op, t *held.Transaction) string {
 	if len(parts) == 1 && parts[0].Path != "" {
 		parts[0].Path = string(t.Changes[0].Path) // with the number of a sequential node
 	}
-	return "sends " + askedText(op, parts) + ": it takes effect, but the reply is lost"
+	text := "sends " + askedText(op, parts) + ": it takes effect, but the reply is lost"
+	if t.At.Sub(op.CallAt) >= long {
+		text += " (called at " + op.CallAt.String() + ")"
+	}
+	return text
 }
 
 func lostNodesText(paths []string) string {

@@ -249,7 +249,7 @@ func (w wording) plainFactText(f *history.Fact) string {
 	case history.ClientDone:
 		return "finishes its program"
 	case history.Ready:
-		return "finds the system ready: clients and faults begin, and the plan's times count from here"
+		return "finds the system ready: the workload and the faults begin, and the plan's times count from here"
 	case history.BackoffBegan:
 		return "keeps connections that lost data silent until TCP retransmits; new ones work"
 	case history.BackoffEnded:

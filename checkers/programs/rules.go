@@ -80,7 +80,7 @@ var rules = []checkers.Rule{
 	rule(RegisteredOnce, declarationsName, checkers.Progress, registeredLost, "Once the faults are over, a registered program owns exactly one ephemeral node at its path."),
 	rule(LeaderNotified, declarationsName, checkers.Progress, leaderLost, "A leader that has been deposed is notified within a bounded time."),
 	rule(LeaderElected, waitersName, checkers.Progress, leaderLost, "Once the faults are over, an election that has a candidate gets a leader."),
-	rule(LockGranted, waitersName, checkers.Progress, waited, "Once the faults are over, a lock that has waiters gets a holder."),
+	rule(LockGranted, waitersName, checkers.Progress, waited, "Once the faults are over, a lock that has waiters passes to one of them."),
 	rule(permitFreed, waitersName, checkers.Progress, waited, "Once the faults are over, no node takes a permit of a semaphore unless its owner holds it or waits for it."),
 	rule(GrantIsLive, grantsName, checkers.Safety, lostWhileWaiting, "A program does not get a lock, or become the leader, on a session or lease that has already ended."),
 	rule(oneHolder, grantsName, checkers.Safety, lostWhileWaiting, "While a holder or a leader has its session or lease, no other program takes its place."),

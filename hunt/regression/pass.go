@@ -73,7 +73,11 @@ func (s *Seeds) seen(text string) []string {
 	if s.Recipes == nil || !slices.ContainsFunc(s.Config.Scenarios, hasServers) {
 		return nil
 	}
-	return strings.Split(text, "\n")
+	lines := strings.Split(text, "\n")
+	if s.FurtherRuns > 0 && !declared.Nothing(s.Recipes) {
+		lines[0] += " Most of that is counted in each seed's first run only."
+	}
+	return lines
 }
 
 // Seen says in full what the programs of a hunt declared. Like a Pass, it takes the excuses from the ledger, which has all

@@ -26,7 +26,7 @@ type holder struct {
 
 // addLockLanes adds a row for each lock whose overlap is part of the evidence, or lasts through the violation.
 func (c *chart) addLockLanes(log *history.Log, v violation) {
-	last, broken := v.last()
+	last, broken := v.last, v.last.Number > 0
 	if !broken {
 		return
 	}

@@ -28,6 +28,7 @@ type violation struct {
 	message  []string // in lines
 	evidence []uint64
 	steps    []keyStep
+	last     travel.Step // completes the violation, also if the first screen leaves it out; its Number is 0 without one
 	calls    []peerCall
 	instants []float64 // that the time axis must cover
 }
@@ -54,6 +55,9 @@ func violationOf(f reports.Finding, story []travel.Step) (v violation) {
 	}
 	for _, s := range story {
 		isCause := s.Pos != 0 && !s.Between && slices.Contains(cause, s.Pos)
+		if s.Contradiction || s.Chief && isCause {
+			v.last = s
+		}
 		if s.Chief {
 			v.steps = append(v.steps, keyStep{s, isCause})
 			v.instants = append(v.instants, seconds(s.At))
@@ -71,8 +75,8 @@ func violationOf(f reports.Finding, story []travel.Step) (v violation) {
 // aftermath returns instants towards the ends of the faults that outlast the last step. A rule with a deadline is
 // violated by what does not happen in that time.
 func (v violation) aftermath(log *history.Log) (instants []float64) {
-	last, ok := v.last()
-	if !ok {
+	last := v.last
+	if last.Number == 0 {
 		return nil
 	}
 	_, busy := splitGaps(sorting.Sorted(slices.Values(v.instants)))
@@ -84,20 +88,10 @@ func (v violation) aftermath(log *history.Log) (instants []float64) {
 	return instants
 }
 
-// last returns the step that completes the violation.
-func (v violation) last() (keyStep, bool) {
-	for _, s := range slices.Backward(v.steps) {
-		if s.Contradiction || s.isCause {
-			return s, true
-		}
-	}
-	return keyStep{}, false
-}
-
 // drawLine marks the last step of the violation, with a label above top.
 func (v violation) drawLine(g geometry, a timeAxis, bottom, top vg.Length) {
-	s, ok := v.last()
-	if !ok {
+	s := v.last
+	if s.Number == 0 {
 		return
 	}
 	x, label, style := a.x(seconds(s.At)), fmt.Sprintf("violation (step %d)", s.Number), textStyle(plainText)
