@@ -84,7 +84,7 @@
 //	-zoobreak.no-neighbors  run only the exact saved plans, and no plans near them
 //	-zoobreak.keep-going  continue after the first finding
 //	-zoobreak.workers     the number of worker processes
-//	-zoobreak.verbose     with -v: the counts and the results matrix of a pass, and the page of its hunt
+//	-zoobreak.verbose     with -v: all counts of a pass, and the page of its hunt
 //	-zoobreak.report      with a seed or a plan: write its report and plots, even if it passes
 //	-zoobreak.out         the directory for reports
 //	-zoobreak.shrink      the runs to spend on searching for a smaller plan (default: the work of about 20 seeds);
