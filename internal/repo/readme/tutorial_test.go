@@ -45,14 +45,14 @@ func TestTheTutorial(t *testing.T) {
 
 	test = strings.Replace(test, "if round < 10 {", "if round == 0 {\nmaster.Announce()\n}\nif round < 10 {", 1)
 	covered := run(patched(t, service, diffs[1])+announce, "go test -v -cover -short", true)
-	requireShown(t, "never reached  function  branch\ntasks.go:[...]  Announce  [...] err == zk.ErrNodeExists", covered)
+	requireShown(t, "never reached  function  branch\ntasks.go:[...]  Announce  [...] err == zk.ErrNoAuth", covered)
 }
 
-// announce has a branch that only a restart reaches, and go test -cover restarts nothing.
+// announce has a branch that no fault reaches.
 const announce = `
 func (m *Master) Announce() {
-	if _, err := m.Conn.Create("/master", nil, 0, acl); err == zk.ErrNodeExists {
-		println("taking over")
+	if _, err := m.Conn.Create("/master", nil, 0, acl); err == zk.ErrNoAuth {
+		println("no permission")
 	}
 }
 `
