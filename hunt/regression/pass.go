@@ -75,7 +75,7 @@ func (s *Seeds) seen(text string) []string {
 	}
 	lines := strings.Split(text, "\n")
 	if s.FurtherRuns > 0 && !declared.Nothing(s.Recipes) {
-		lines[0] += " Most of that is counted in each seed's first run only."
+		lines[0] += " Beyond a seed's first run, only properties and calls are counted."
 	}
 	return lines
 }
