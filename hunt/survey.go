@@ -15,7 +15,7 @@ import (
 	"github.com/zoobreak/zoobreak/scenarios"
 )
 
-// slowestKept is how many of the slowest runs a report names.
+// slowestKept is how many of the slowest runs campaign.json has.
 const slowestKept = 10
 
 // sampled reports whether the states of a run are kept. Those of every run would be most of a result; and the seed
